@@ -102,6 +102,11 @@ public record RangeDescriptor(
                 .anyMatch(replica -> replica.isVoter() && replica.node().equals(node));
     }
 
+    public boolean hasNonVoterOn(NodeId node) {
+        return replicas.stream()
+                .anyMatch(replica -> replica.isNonVoter() && replica.node().equals(node));
+    }
+
     /** Whether one replica alone votes: it has nobody to give lease or leadership to. */
     public boolean hasOneVoter() {
         return replicas.stream().filter(ReplicaDescriptor::isVoter).count() == 1;

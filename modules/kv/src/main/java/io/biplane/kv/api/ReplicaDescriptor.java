@@ -15,7 +15,11 @@ public record ReplicaDescriptor(NodeId node, long replicaId, Type type) {
         VOTER(true, true),
         LEARNER(false, false),
         VOTER_INCOMING(false, true),
-        VOTER_OUTGOING(true, false);
+        VOTER_OUTGOING(true, false),
+        /** Applies the log and serves follower reads. To Raft it is a learner that stays. */
+        NON_VOTER(false, false),
+        /** An outgoing voter that stays as a non-voter. */
+        VOTER_DEMOTING(true, false);
 
         private final boolean votesInOld;
         private final boolean votesInNew;
@@ -38,8 +42,8 @@ public record ReplicaDescriptor(NodeId node, long replicaId, Type type) {
         /** Whether it exists only while a range's replicas change. */
         public boolean isTransient() {
             return switch (this) {
-                case VOTER -> false;
-                case LEARNER, VOTER_INCOMING, VOTER_OUTGOING -> true;
+                case VOTER, NON_VOTER -> false;
+                case LEARNER, VOTER_INCOMING, VOTER_OUTGOING, VOTER_DEMOTING -> true;
             };
         }
     }
@@ -47,6 +51,11 @@ public record ReplicaDescriptor(NodeId node, long replicaId, Type type) {
     /** Whether it votes, in either half of a joint configuration. */
     public boolean isVoter() {
         return type.votesInOld() || type.votesInNew();
+    }
+
+    /** Whether it is a non-voter, as opposed to a voter or a learner. */
+    public boolean isNonVoter() {
+        return type == Type.NON_VOTER;
     }
 
     // Written out: a record's own goes through method handles, slow in short runs.

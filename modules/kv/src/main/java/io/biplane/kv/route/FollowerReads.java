@@ -67,7 +67,7 @@ public final class FollowerReads {
             RangeDescriptor range, Optional<NodeId> leaseholder, AddressBook nodes) {
         Locality here = locality(nodes.self(), nodes);
         return range.replicas().stream()
-                .filter(ReplicaDescriptor::isVoter)
+                .filter(replica -> replica.isVoter() || replica.isNonVoter())
                 .map(ReplicaDescriptor::node)
                 .max(Comparator.<NodeId, Boolean>comparing(nodes.self()::equals)
                         .thenComparingInt(node -> here.tiersShared(locality(node, nodes)))

@@ -113,6 +113,12 @@ final class PartialBatch {
         }
         peers.sortByPreference(nodes);
         leaseholder.filter(nodes::remove).ifPresent(order::add);
+        // A non-voter can neither take the lease nor start an election.
+        for (ReplicaDescriptor replica : range.replicas()) {
+            if (replica.isNonVoter() && nodes.remove(replica.node())) {
+                nodes.add(replica.node());
+            }
+        }
         order.addAll(nodes);
     }
 

@@ -1,5 +1,9 @@
 package io.biplane.kvserver.allocator;
 
+import java.util.function.Predicate;
+import java.util.function.Function;
+import io.biplane.settings.zone.Conjunction;
+import io.biplane.kvserver.allocator.ReplicaChange.Kind;
 import io.biplane.base.id.NodeId;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kvserver.change.NodeState;
@@ -21,12 +25,13 @@ public final class Allocator {
     private final StorePool pool;
     private final RangeDescriptor range;
     private final SpanConfig config;
-    private final List<StoreDescriptor> members;
+    private final Layout layout;
+    private final List<StoreDescriptor> voters;
 
-    /** One replica in place of another, and how well the range fits then. */
-    private record Swap(StoreDescriptor from, StoreDescriptor to, Fit fit) {
+    /** One replica in the role of another, and how well the range fits then. */
+    private record Swap(StoreDescriptor from, StoreDescriptor to, Kind kind, Layout after, Fit fit) {
         ReplicaChange change() {
-            return ReplicaChange.move(from.node(), to.node());
+            return new ReplicaChange(Optional.of(to.node()), Optional.of(from.node()), kind);
         }
 
         /** The larger it is, the more the swap evens out replica counts. */
@@ -39,7 +44,8 @@ public final class Allocator {
         this.pool = pool;
         this.range = range;
         this.config = config;
-        this.members = pool.of(range);
+        this.layout = Layout.of(range, pool);
+        this.voters = layout.voters();
     }
 
     /**
@@ -57,7 +63,7 @@ public final class Allocator {
 
     /** Whether a replica is on a node that is dead or leaves the cluster. */
     public boolean hasReplicaToReplace() {
-        return members.stream().anyMatch(StoreDescriptor::isDeadOrLeaving);
+        return layout.all().stream().anyMatch(StoreDescriptor::isDeadOrLeaving);
     }
 
     /** Whether the range is not as its configuration says, be there a {@link #repair} or not. */
@@ -65,48 +71,114 @@ public final class Allocator {
         return hasReplicaToReplace()
                 || lacksVoter()
                 || hasSurplus()
-                || fit(members).unmet() > 0;
+                || lacksNonVoter()
+                || hasSurplusNonVoter()
+                || !fit(layout).meetsConstraints()
+                || !spreadingSwaps().isEmpty();
     }
 
     /**
-     * The most urgent change that is possible, for a range that is not amid one.
+     * The most urgent change that is possible, for a range that is not amid one. Voters come first.
      *
      * @param holder the leaseholder, which is removed last
      * @param tried nodes that were to get a replica, once for each attempt that failed
      */
     public Optional<ReplicaChange> repair(NodeId holder, List<NodeId> tried) {
+        Fit present = fit(layout);
+        return repairVoters(holder, tried)
+                .or(() -> present.unmetVoters() == 0
+                        ? Optional.empty()
+                        : best(swaps(fit -> fit.unmetVoters() < present.unmetVoters()), holder, tried))
+                .or(() -> repairNonVoters(tried))
+                .or(() -> present.meetsConstraints()
+                        ? Optional.empty()
+                        : best(swaps(fit -> Fit.BY_CONSTRAINTS.compare(fit, present) < 0), holder, tried))
+                .or(() -> best(spreadingSwaps(), holder, tried));
+    }
 
+    private Optional<ReplicaChange> repairVoters(NodeId holder, List<NodeId> tried) {
         if (hasSurplus()) {
-            return Optional.of(
-                    new ReplicaChange(Optional.empty(), Optional.of(leastNeeded(holder))));
+            StoreDescriptor spare = leastNeeded(holder);
+            return Optional.of(new ReplicaChange(
+                    Optional.empty(), Optional.of(spare.node()), mayDemote(spare) ? Kind.DEMOTION : Kind.VOTER));
         }
         // Those that still vote come last.
-        for (StoreDescriptor gone : members.stream()
+        for (StoreDescriptor gone : voters.stream()
                 .filter(StoreDescriptor::isDeadOrLeaving)
                 .sorted(Comparator.comparing(StoreDescriptor::isLive))
                 .toList()) {
-            Optional<NodeId> target = target(without(gone), tried);
+            Optional<NodeId> target = target(voterCandidates(), layout.without(gone)::withVoter, tried);
             if (target.isPresent() || isSpared(gone)) {
                 return Optional.of(new ReplicaChange(target, Optional.of(gone.node())));
             }
         }
-        Optional<NodeId> added = lacksVoter() ? target(members, tried) : Optional.empty();
-        if (added.isPresent()) {
-            return Optional.of(new ReplicaChange(added, Optional.empty()));
-        }
+        return lacksVoter()
+                ? target(voterCandidates(), layout::withVoter, tried)
+                        .map(node -> new ReplicaChange(Optional.of(node), Optional.empty()))
+                : Optional.empty();
+    }
 
-        long unmet = fit(members).unmet();
-        return unmet == 0
-                ? Optional.empty()
-                : swaps().stream()
-                        .filter(swap -> swap.fit().unmet() < unmet)
-                        .min(Comparator.comparing(Swap::fit)
-                                .thenComparing(swap -> swap.from().isAvailable())
-                                .thenComparingInt(swap ->
-                                        Collections.frequency(tried, swap.to().node()))
-                                .thenComparing(swap -> swap.from().node().equals(holder))
-                                .thenComparingInt(swap -> -swap.gap()))
-                        .map(Swap::change);
+    private Optional<ReplicaChange> repairNonVoters(List<NodeId> tried) {
+        if (hasSurplusNonVoter()) {
+            Optional<NodeId> spare = layout.nonVoters().stream()
+                    .min(Comparator.comparing(StoreDescriptor::isAvailable)
+                            .thenComparing(store -> fit(layout.without(store)))
+                            .thenComparingInt(store -> -replicas(store)))
+                    .map(StoreDescriptor::node);
+            return Optional.of(new ReplicaChange(Optional.empty(), spare, Kind.NON_VOTER));
+        }
+        for (StoreDescriptor gone : layout.nonVoters()) {
+            if (gone.isDeadOrLeaving()) {
+                Optional<NodeId> target = target(nonVoterCandidates(), layout.without(gone)::withNonVoter, tried);
+                boolean isSpared = !pool.staying().contains(gone.node())
+                        && pool.staying().stream().allMatch(range::isOn);
+                if (target.isPresent() || isSpared) {
+                    return Optional.of(new ReplicaChange(target, Optional.of(gone.node()), Kind.NON_VOTER));
+                }
+            }
+        }
+        return lacksNonVoter()
+                ? target(nonVoterCandidates(), layout::withNonVoter, tried)
+                        .map(node -> new ReplicaChange(Optional.of(node), Optional.empty(), Kind.NON_VOTER))
+                : Optional.empty();
+    }
+
+    private Optional<ReplicaChange> best(List<Swap> swaps, NodeId holder, List<NodeId> tried) {
+        return swaps.stream()
+                .min(Comparator.comparing(Swap::fit)
+                        .thenComparing(swap -> swap.from().isAvailable())
+                        .thenComparingInt(swap -> Collections.frequency(tried, swap.to().node()))
+                        .thenComparing(swap -> swap.from().node().equals(holder))
+                        .thenComparingInt(swap -> -swap.gap()))
+                .map(Swap::change);
+    }
+
+    /**
+     * Swaps that spread the voters further. A zone with {@code num_voters} relies on that to
+     * survive a region, so they do not wait for the store's turn at rebalancing.
+     */
+    private List<Swap> spreadingSwaps() {
+        if (config.numVoters().isEmpty()) {
+            return List.of();
+        }
+        Fit present = fit(layout);
+        return optionalSwaps().stream()
+                .filter(swap -> Fit.BY_SURVIVAL.compare(swap.fit(), present) < 0)
+                .toList();
+    }
+
+    private boolean lacksNonVoter() {
+        return layout.nonVoters().size() < config.nonVoters()
+                && pool.staying().stream().anyMatch(node -> !range.isOn(node) && isAllowed(pool.store(node)));
+    }
+
+    private boolean hasSurplusNonVoter() {
+        return layout.nonVoters().size() > config.nonVoters();
+    }
+
+    /** Whether a voter that gives up its vote can be one of the non-voters that are missing. */
+    private boolean mayDemote(StoreDescriptor voter) {
+        return layout.nonVoters().size() < config.nonVoters() && voter.isAvailable() && isAllowed(voter);
     }
 
     /**
@@ -114,43 +186,42 @@ public final class Allocator {
      * CockroachDB {@code CheckAvoidsFragileQuorum}.
      */
     private boolean lacksVoter() {
-        boolean isEven = members.size() % 2 == 0;
+        boolean isEven = voters.size() % 2 == 0;
         long nodes = pool.staying().stream()
                 .map(pool::store)
                 .filter(store -> isEven || store.isAvailable())
-                .filter(store -> range.isOn(store.node()) || isAllowed(store))
+                .filter(store -> range.hasVoterOn(store.node()) || mayVote(store))
                 .count();
-        return members.size() < neededVoters(config.numReplicas(), (int) nodes);
+        return voters.size() < neededVoters(config.voters(), (int) nodes);
     }
 
     /** The configuration wants fewer voters, or nodes have left the range an even number. */
     private boolean hasSurplus() {
         int needed = Math.max(
-                Math.min(config.numReplicas(), RangeDescriptor.VOTERS_MIN),
-                neededVoters(config.numReplicas(), pool.staying().size()));
-        return members.size() > needed
-                && members.stream().allMatch(store -> pool.staying().contains(store.node()));
+                Math.min(config.voters(), RangeDescriptor.VOTERS_MIN),
+                neededVoters(config.voters(), pool.staying().size()));
+        return voters.size() > needed
+                && voters.stream().allMatch(store -> pool.staying().contains(store.node()));
     }
 
     /**
      * A voter that is down, since the quorum may need a suspect one; then another unavailable one,
      * then the one without which the range fits best, then the fullest.
      */
-    private NodeId leastNeeded(NodeId holder) {
-        return members.stream()
+    private StoreDescriptor leastNeeded(NodeId holder) {
+        return voters.stream()
                 .min(Comparator.<StoreDescriptor, Boolean>comparing(
                                 store -> store.isLive() && store.isConnected()
                                         || store.node().equals(holder))
                         .thenComparing(
                                 store -> store.isAvailable() || store.node().equals(holder))
-                        .thenComparingLong(store -> fit(without(store)).unmet())
-                        .thenComparingInt(store -> leaseRank(without(store)))
+                        .thenComparing(store -> fit(layout.without(store)), Fit.BY_CONSTRAINTS)
+                        .thenComparingInt(store -> leaseRank(layout.without(store).voters()))
                         .thenComparing(store -> store.node().equals(holder))
-                        .thenComparing(store -> fit(without(store)))
+                        .thenComparing(store -> fit(layout.without(store)))
                         .thenComparingInt(store -> -replicas(store))
                         .thenComparing(StoreDescriptor::node))
-                .orElseThrow()
-                .node();
+                .orElseThrow();
     }
 
     /**
@@ -160,24 +231,25 @@ public final class Allocator {
      */
     private boolean isSpared(StoreDescriptor leaving) {
         List<NodeId> staying = pool.staying();
-        List<StoreDescriptor> others = without(leaving);
+        List<StoreDescriptor> others = layout.without(leaving).voters();
         long live = others.stream().filter(StoreDescriptor::isLive).count();
         boolean areAllTaken =
                 others.stream().map(StoreDescriptor::node).toList().containsAll(staying);
         return !staying.contains(leaving.node())
                 && (areAllTaken
-                        || others.size() >= neededVoters(config.numReplicas(), staying.size()))
+                        || others.size() >= neededVoters(config.voters(), staying.size()))
                 && staying.size() >= RangeDescriptor.VOTERS_MIN
                 && 2 * live > others.size();
     }
 
     /**
-     * The best store beside those that are kept: by fit, then one with a connection, the one that
-     * was tried least, the emptiest, the lowest id.
+     * The best candidate: by fit, then one with a connection, the one that was tried least, the
+     * emptiest, the lowest id.
      */
-    private Optional<NodeId> target(List<StoreDescriptor> kept, List<NodeId> tried) {
-        return candidates().stream()
-                .min(Comparator.<StoreDescriptor, Fit>comparing(store -> fit(with(kept, store)))
+    private Optional<NodeId> target(
+            List<StoreDescriptor> candidates, Function<StoreDescriptor, Layout> with, List<NodeId> tried) {
+        return candidates.stream()
+                .min(Comparator.<StoreDescriptor, Fit>comparing(store -> fit(with.apply(store)))
                         .thenComparing(store -> !store.isConnected())
                         .thenComparingInt(store -> Collections.frequency(tried, store.node()))
                         .thenComparingInt(Allocator::replicas))
@@ -192,7 +264,7 @@ public final class Allocator {
      * @param threshold the share by which a store's count may differ from the mean
      */
     public Optional<ReplicaChange> rebalance(double threshold) {
-        Fit present = fit(members);
+        Fit present = fit(layout);
         List<Swap> swaps = optionalSwaps();
         List<Swap> equal =
                 swaps.stream().filter(swap -> swap.fit().equals(present)).toList();
@@ -234,7 +306,7 @@ public final class Allocator {
      *     leaseholder makes them
      */
     public Optional<ReplicaChange> scatter(ToLongFunction<NodeId> rank) {
-        Fit present = fit(members);
+        Fit present = fit(layout);
         return optionalSwaps().stream()
                 .filter(swap -> swap.fit().compareTo(present) < 0
                         || rank.applyAsLong(swap.to().node())
@@ -253,9 +325,9 @@ public final class Allocator {
      * @param holder the leaseholder, whose replica stays
      */
     public Optional<ReplicaChange> towardsLessLoad(NodeId holder, ToDoubleFunction<NodeId> load) {
-        int bestRank = leaseRank(members);
+        int bestRank = leaseRank(voters);
         return optionalSwaps().stream()
-                .filter(swap -> !swap.from().node().equals(holder)
+                .filter(swap -> swap.kind() == Kind.VOTER && !swap.from().node().equals(holder)
                         && leaseRank(List.of(swap.to())) <= bestRank)
                 .min(Comparator.<Swap>comparingDouble(
                                 swap -> load.applyAsDouble(swap.to().node()))
@@ -265,69 +337,97 @@ public final class Allocator {
                 .map(Swap::change);
     }
 
-    /** Swaps that cost neither fit nor a lease preference. A range with any trouble makes none. */
+    /**
+     * Swaps that cost neither fit nor a lease preference. A demotion evens out no counts, so it has
+     * to improve the fit. A range with any trouble makes none.
+     */
     private List<Swap> optionalSwaps() {
-        if (range.isChanging() || !members.stream().allMatch(StoreDescriptor::isAvailable)) {
+        if (range.isChanging() || !layout.all().stream().allMatch(StoreDescriptor::isAvailable)) {
             return List.of();
         }
-        Fit present = fit(members);
-        int leaseRank = leaseRank(members);
-        return swaps().stream()
-                .filter(swap -> swap.fit().compareTo(present) <= 0
-                        && leaseRank(with(without(swap.from()), swap.to())) <= leaseRank)
+        Fit present = fit(layout);
+        int leaseRank = leaseRank(voters);
+        return swaps(fit -> fit.compareTo(present) <= 0).stream()
+                .filter(swap -> leaseRank(swap.after().voters()) <= leaseRank)
+                .filter(swap -> swap.kind() != Kind.DEMOTION || swap.fit().compareTo(present) < 0)
                 .toList();
     }
 
     // ---- parts
 
-    private List<Swap> swaps() {
-        List<StoreDescriptor> targets =
-                candidates().stream().filter(StoreDescriptor::isAvailable).toList();
+    private List<Swap> swaps(Predicate<Fit> isWanted) {
         List<Swap> swaps = new ArrayList<>();
-        for (StoreDescriptor from : members) {
-            List<StoreDescriptor> kept = without(from);
-            targets.forEach(to -> swaps.add(new Swap(from, to, fit(with(kept, to)))));
+        List<StoreDescriptor> targets = voterCandidates();
+        for (StoreDescriptor from : voters) {
+            for (StoreDescriptor to : targets) {
+                boolean isPromotion = range.isOn(to.node());
+                // A voter that is down is not kept, and the promoted non-voter is replaced later.
+                boolean exchanges = isPromotion && from.isAvailable() && isAllowed(from);
+                if (!exchanges) {
+                    swaps.add(swap(from, to, Kind.VOTER));
+                }
+                if (exchanges || mayDemote(from)) {
+                    swaps.add(swap(from, to, Kind.DEMOTION));
+                }
+            }
         }
+        for (StoreDescriptor from : layout.nonVoters()) {
+            nonVoterCandidates().forEach(to -> swaps.add(swap(from, to, Kind.NON_VOTER)));
+        }
+        swaps.removeIf(swap -> !swap.to().isAvailable() || !isWanted.test(swap.fit()));
         return swaps;
     }
 
+    private Swap swap(StoreDescriptor from, StoreDescriptor to, Kind kind) {
+        Layout after = switch (kind) {
+            case VOTER -> layout.without(from).withVoter(to);
+            case DEMOTION -> layout.withNonVoter(from).withVoter(to);
+            case NON_VOTER -> layout.without(from).withNonVoter(to);
+        };
+        return new Swap(from, to, kind, after, fit(after));
+    }
+
+    /** The live stores that may have a voter and have none, by id. Non-voters are among them. */
+    private List<StoreDescriptor> voterCandidates() {
+        return pool.stores().values().stream()
+                .filter(store -> store.state() == NodeState.LIVE && mayVote(store))
+                .filter(store -> !range.isOn(store.node()) || range.hasNonVoterOn(store.node()))
+                .toList();
+    }
+
     /** The live stores that have no replica and may have one, by id. */
-    private List<StoreDescriptor> candidates() {
+    private List<StoreDescriptor> nonVoterCandidates() {
         return pool.stores().values().stream()
                 .filter(store -> store.state() == NodeState.LIVE && !range.isOn(store.node()))
                 .filter(this::isAllowed)
                 .toList();
     }
 
+    private boolean isAllowed(StoreDescriptor store) {
+        return allows(config.constraints(), config.countedReplicas(), config.numReplicas(), store);
+    }
+
+    private boolean mayVote(StoreDescriptor store) {
+        return isAllowed(store)
+                && allows(config.voterConstraints(), config.countedVoters(), config.voters(), store);
+    }
+
     /**
      * A range stays short of replicas rather than use a store that its constraints exclude. Source:
      * CockroachDB {@code allocateConstraintsCheck}.
      */
-    private boolean isAllowed(StoreDescriptor store) {
-        long counted = config.countedReplicas();
-        return config.constraints().isEmpty()
-                || (counted > 0 && counted < config.numReplicas())
-                || config.constraints().stream().anyMatch(store::satisfies);
+    private static boolean allows(List<Conjunction> constraints, long counted, int wanted, StoreDescriptor store) {
+        return constraints.isEmpty()
+                || (counted > 0 && counted < wanted)
+                || constraints.stream().anyMatch(store::satisfies);
     }
 
-    private Fit fit(List<StoreDescriptor> stores) {
-        return Fit.of(stores, config);
+    private Fit fit(Layout candidate) {
+        return Fit.of(candidate, config);
     }
 
     private int leaseRank(List<StoreDescriptor> stores) {
         return LeaseAllocator.bestRank(stores, config);
-    }
-
-    private List<StoreDescriptor> without(StoreDescriptor gone) {
-        return members.stream()
-                .filter(store -> !store.node().equals(gone.node()))
-                .toList();
-    }
-
-    private static List<StoreDescriptor> with(List<StoreDescriptor> stores, StoreDescriptor more) {
-        List<StoreDescriptor> all = new ArrayList<>(stores);
-        all.add(more);
-        return all;
     }
 
     private static int replicas(StoreDescriptor store) {

@@ -37,8 +37,4 @@ public record StorePool(SortedMap<NodeId, StoreDescriptor> stores, List<NodeId> 
                         OptionalInt.empty());
     }
 
-    /** The stores with a replica of the range. */
-    public List<StoreDescriptor> of(RangeDescriptor range) {
-        return range.replicas().stream().map(replica -> store(replica.node())).toList();
-    }
 }

@@ -150,7 +150,7 @@ public sealed interface KvServerChange extends StateChange {
         }
 
         /**
-         * {@code n1,n2,n3}, a learner with {@code L} behind it, incoming and outgoing voters with
+         * {@code n1,n2,n3}, a learner with {@code L} behind it, a non-voter with {@code N}, incoming and outgoing voters with
          * {@code +} and {@code -}.
          */
         private String text() {
@@ -162,7 +162,8 @@ public sealed interface KvServerChange extends StateChange {
                             case VOTER -> "";
                             case LEARNER -> "L";
                             case VOTER_INCOMING -> "+";
-                            case VOTER_OUTGOING -> "-";
+                            case VOTER_OUTGOING, VOTER_DEMOTING -> "-";
+                            case NON_VOTER -> "N";
                         });
             }
             return text.toString();

@@ -480,7 +480,7 @@ public final class SimulationInvariants implements ReplicaObserver {
     private void checkFortified(RangeWatch watch, NodeId leader, RangeState state) {
         int voters = 0;
         int free = 0;
-        for (ReplicaDescriptor replica : state.descriptor().replicas()) {
+        for (ReplicaDescriptor replica : state.descriptor().votersAndLearners()) {
             if (replica.type() != ReplicaDescriptor.Type.VOTER) {
                 return;
             }

@@ -39,12 +39,12 @@ public final class Members {
                     voters.add(id);
                     joint = true;
                 }
-                case VOTER_OUTGOING -> {
+                case VOTER_OUTGOING, VOTER_DEMOTING -> {
                     outgoing.add(id);
                     demoted.add(id);
                     joint = true;
                 }
-                case LEARNER -> learners.add(id);
+                case LEARNER, NON_VOTER -> learners.add(id);
             }
         }
         return new Configuration(voters, joint ? outgoing : List.of(), learners, demoted, false);
@@ -87,17 +87,28 @@ public final class Members {
     }
 
     /**
-     * The joint step that makes the learner on {@code incoming} a voter and lets the voter on
+     * The joint step that makes the learner or non-voter on {@code incoming} a voter and lets the voter on
      * {@code outgoing} go.
      */
     public static RangeDescriptor joint(
             RangeDescriptor descriptor, NodeId incoming, NodeId outgoing) {
+        return joint(descriptor, incoming, outgoing, ReplicaDescriptor.Type.VOTER_OUTGOING);
+    }
+
+    /** As {@link #joint}, but the voter on {@code outgoing} stays as a non-voter. */
+    public static RangeDescriptor jointDemoting(
+            RangeDescriptor descriptor, NodeId incoming, NodeId outgoing) {
+        return joint(descriptor, incoming, outgoing, ReplicaDescriptor.Type.VOTER_DEMOTING);
+    }
+
+    private static RangeDescriptor joint(
+            RangeDescriptor descriptor, NodeId incoming, NodeId outgoing, ReplicaDescriptor.Type leaving) {
         List<ReplicaDescriptor> replicas = new ArrayList<>();
         for (ReplicaDescriptor replica : descriptor.replicas()) {
             if (replica.node().equals(incoming)) {
                 replicas.add(retyped(replica, ReplicaDescriptor.Type.VOTER_INCOMING));
             } else if (replica.node().equals(outgoing)) {
-                replicas.add(retyped(replica, ReplicaDescriptor.Type.VOTER_OUTGOING));
+                replicas.add(retyped(replica, leaving));
             } else {
                 replicas.add(replica);
             }
@@ -105,7 +116,7 @@ public final class Members {
         return next(descriptor, replicas, descriptor.nextReplicaId());
     }
 
-    /** With the learner on {@code node} a voter. */
+    /** With the learner or non-voter on {@code node} a voter. */
     public static RangeDescriptor promoted(RangeDescriptor descriptor, NodeId node) {
         return retyped(descriptor, node, ReplicaDescriptor.Type.VOTER);
     }
@@ -113,6 +124,11 @@ public final class Members {
     /** With the voter on {@code node} a learner. */
     public static RangeDescriptor demoted(RangeDescriptor descriptor, NodeId node) {
         return retyped(descriptor, node, ReplicaDescriptor.Type.LEARNER);
+    }
+
+    /** With the learner or voter on {@code node} a non-voter. */
+    public static RangeDescriptor withNonVoter(RangeDescriptor descriptor, NodeId node) {
+        return retyped(descriptor, node, ReplicaDescriptor.Type.NON_VOTER);
     }
 
     private static RangeDescriptor retyped(
@@ -125,17 +141,16 @@ public final class Members {
         return next(descriptor, replicas, descriptor.nextReplicaId());
     }
 
-    /** Behind the joint step: incoming replicas are voters, outgoing ones learners. */
+    /** Behind the joint step: incoming replicas are voters, outgoing ones learners or non-voters. */
     public static RangeDescriptor left(RangeDescriptor descriptor) {
         List<ReplicaDescriptor> replicas = new ArrayList<>();
         for (ReplicaDescriptor replica : descriptor.replicas()) {
-            if (replica.type() == ReplicaDescriptor.Type.VOTER_INCOMING) {
-                replicas.add(retyped(replica, ReplicaDescriptor.Type.VOTER));
-            } else if (replica.type() == ReplicaDescriptor.Type.VOTER_OUTGOING) {
-                replicas.add(retyped(replica, ReplicaDescriptor.Type.LEARNER));
-            } else {
-                replicas.add(replica);
-            }
+            replicas.add(switch (replica.type()) {
+                case VOTER_INCOMING -> retyped(replica, ReplicaDescriptor.Type.VOTER);
+                case VOTER_OUTGOING -> retyped(replica, ReplicaDescriptor.Type.LEARNER);
+                case VOTER_DEMOTING -> retyped(replica, ReplicaDescriptor.Type.NON_VOTER);
+                case VOTER, LEARNER, NON_VOTER -> replica;
+            });
         }
         return next(descriptor, replicas, descriptor.nextReplicaId());
     }
@@ -162,7 +177,7 @@ public final class Members {
             }
             steps.add(
                     switch (replica.type()) {
-                        case LEARNER, VOTER_OUTGOING -> MembershipChange.addLearner(id);
+                        case LEARNER, NON_VOTER, VOTER_OUTGOING, VOTER_DEMOTING -> MembershipChange.addLearner(id);
                         case VOTER, VOTER_INCOMING -> MembershipChange.addVoter(id);
                     });
         }

@@ -319,7 +319,7 @@ final class LeaseMoves {
 
     private boolean isToLeave() {
         return Members.on(group.state().orElseThrow().descriptor(), context.self())
-                .filter(own -> own.type() == ReplicaDescriptor.Type.VOTER_OUTGOING)
+                .filter(own -> own.type().votesInOld() && !own.type().votesInNew())
                 .isPresent();
     }
 

@@ -1,5 +1,6 @@
 package io.biplane.kvserver.replica;
 
+import io.biplane.kvserver.allocator.ReplicaChange;
 import io.biplane.base.id.NodeId;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
@@ -26,7 +27,7 @@ import java.util.OptionalLong;
  * </pre>
  *
  * <p>A voter leaves as a learner. One that is removed erases itself, and those that have not learnt
- * of that would still need its vote.
+ * of that would still need its vote. A non-voter also begins as a learner, and leaves in one step.
  *
  * <p>A step that this replica itself would leave by is not taken: the lease goes to a member that
  * stays, leadership after it, and the store there finishes what it finds half done. A lease whose
@@ -77,7 +78,7 @@ final class MemberChanger {
      * The change asked for; empty if none is under way. The fields below mean something only while
      * there is one.
      */
-    private Optional<Replica.ChangeReplicas> change = Optional.empty();
+    private Optional<ReplicaChange> change = Optional.empty();
     /**
      * Whether a step of it is in the log and not applied yet: the next one waits. Its effect, or
      * that it had none, resets it.
@@ -158,13 +159,13 @@ final class MemberChanger {
         return change.isEmpty();
     }
 
-    void start(Replica.ChangeReplicas wanted, boolean holdsValidLease) {
+    void start(Replica.ChangeReplicas order, boolean holdsValidLease) {
         if (change.isPresent()) {
             tell(false, "another change is under way");
         } else if (!holdsValidLease || !group.core().isLeader()) {
             tell(false, "not leaseholder and leader");
         } else {
-            change = Optional.of(wanted);
+            change = Optional.of(order.change());
             probe.forget();
             contact.begin();
             isProposing = false;
@@ -176,7 +177,7 @@ final class MemberChanger {
     }
 
     void onSnapshotEnded(SnapshotTransfers.Ended ended) {
-        if (change.flatMap(Replica.ChangeReplicas::add).equals(Optional.of(ended.node()))) {
+        if (change.flatMap(ReplicaChange::add).equals(Optional.of(ended.node()))) {
             if (ended.isDelivered()) {
                 patience.begin(context.nowNanos());
             } else {
@@ -210,7 +211,7 @@ final class MemberChanger {
         } else {
             if (isLearnerLost()) {
                 change =
-                        Optional.of(new Replica.ChangeReplicas(Optional.empty(), Optional.empty()));
+                        Optional.of(ReplicaChange.FINISH);
             }
             advance();
         }
@@ -220,9 +221,9 @@ final class MemberChanger {
     private boolean isLearnerLost() {
         RangeDescriptor now = group.state().orElseThrow().descriptor();
         return !isProposing
-                && change.flatMap(Replica.ChangeReplicas::add)
+                && change.flatMap(ReplicaChange::add)
                         .flatMap(node -> Members.on(now, node))
-                        .filter(replica -> replica.type() == ReplicaDescriptor.Type.LEARNER)
+                        .filter(replica -> !replica.isVoter())
                         .filter(replica -> contact.isLostWith(replica.node()))
                         .isPresent();
     }
@@ -248,41 +249,62 @@ final class MemberChanger {
             propose(Members.left(now));
             return;
         }
-        Replica.ChangeReplicas wanted = change.orElseThrow();
+        ReplicaChange wanted = change.orElseThrow();
         Optional<NodeId> stray = strayLearner(now, wanted);
         if (stray.isPresent()) {
             propose(Members.without(now, stray.get()));
-        } else if (wanted.add().isPresent() && !isVoter(now, wanted.add().get())) {
+        } else if (wanted.add().isPresent() && !hasRole(now, wanted.add().get(), wanted.kind())) {
             advanceLearner(now, wanted, wanted.add().get());
-        } else if (wanted.remove().isPresent() && now.isOn(wanted.remove().get())) {
-            RangeDescriptor next = Members.demoted(now, wanted.remove().get());
+        } else if (wanted.kind() == ReplicaChange.Kind.NON_VOTER
+                && wanted.remove().filter(now::hasVoterOn).isPresent()) {
+            end(false, "the non-voter has been promoted");
+        } else if (wanted.remove().filter(now::hasVoterOn).isPresent()) {
+            RangeDescriptor next = wanted.kind() == ReplicaChange.Kind.DEMOTION
+                    ? Members.withNonVoter(now, wanted.remove().get())
+                    : Members.demoted(now, wanted.remove().get());
             if (probe.hasQuorumOf(next)) {
                 propose(next);
             }
+        } else if (wanted.kind() != ReplicaChange.Kind.DEMOTION
+                && wanted.remove().filter(now::isOn).isPresent()) {
+            propose(Members.without(now, wanted.remove().get()));
         } else {
             end(true, "");
         }
     }
 
     private void advanceLearner(
-            RangeDescriptor now, Replica.ChangeReplicas wanted, NodeId incoming) {
+            RangeDescriptor now, ReplicaChange wanted, NodeId incoming) {
         Optional<ReplicaDescriptor> learner = Members.on(now, incoming);
         if (learner.isEmpty()) {
             propose(Members.withLearner(now, incoming));
         } else if (lag.isSmall(learner.get(), context.nowNanos())) {
-            boolean swaps = wanted.remove().filter(now::isOn).isPresent();
-            RangeDescriptor next = swaps
-                    ? Members.joint(now, incoming, wanted.remove().get())
-                    : Members.promoted(now, incoming);
-            if (swaps || probe.hasQuorumOf(next)) {
-                propose(next);
-            }
+            admit(now, wanted, incoming);
         }
+    }
+
+    /** Gives a replica that has caught up its role. */
+    private void admit(RangeDescriptor now, ReplicaChange wanted, NodeId incoming) {
+        Optional<NodeId> outgoing = wanted.remove().filter(now::hasVoterOn);
+        if (wanted.kind() == ReplicaChange.Kind.NON_VOTER) {
+            propose(Members.withNonVoter(now, incoming));
+        } else if (outgoing.isPresent()) {
+            propose(wanted.kind() == ReplicaChange.Kind.DEMOTION
+                    ? Members.jointDemoting(now, incoming, outgoing.get())
+                    : Members.joint(now, incoming, outgoing.get()));
+        } else if (probe.hasQuorumOf(Members.promoted(now, incoming))) {
+            propose(Members.promoted(now, incoming));
+        }
+    }
+
+    /** A voter is not demoted by an order to add a non-voter, which is outdated then. */
+    private static boolean hasRole(RangeDescriptor now, NodeId node, ReplicaChange.Kind kind) {
+        return isVoter(now, node) || (kind == ReplicaChange.Kind.NON_VOTER && now.hasNonVoterOn(node));
     }
 
     /** A learner that has been a voter, or that some earlier change has left behind. */
     private static Optional<NodeId> strayLearner(
-            RangeDescriptor now, Replica.ChangeReplicas wanted) {
+            RangeDescriptor now, ReplicaChange wanted) {
         return now.replicas().stream()
                 .filter(replica -> replica.type() == ReplicaDescriptor.Type.LEARNER)
                 .map(ReplicaDescriptor::node)

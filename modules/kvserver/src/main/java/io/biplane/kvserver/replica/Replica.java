@@ -1,5 +1,6 @@
 package io.biplane.kvserver.replica;
 
+import io.biplane.kvserver.allocator.ReplicaChange;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.ChildFailed;
@@ -97,7 +98,7 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
      * with {@code ReplicasChanged}.
      */
     @TraceName("replica.change-replicas")
-    public record ChangeReplicas(Optional<NodeId> add, Optional<NodeId> remove)
+    public record ChangeReplicas(ReplicaChange change)
             implements Command {}
 
     /**

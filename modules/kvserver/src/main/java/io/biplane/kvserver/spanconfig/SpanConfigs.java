@@ -96,6 +96,17 @@ public record SpanConfigs(
         return within(span).keySet().stream().filter(this::isBorder).findFirst();
     }
 
+    /**
+     * The key at which a range with this span is split next. Among zones with {@code num_voters} it
+     * is the middle border, so that both halves go on splitting side by side.
+     */
+    public Optional<Key> nextSplit(Span span) {
+        List<Key> borders = within(span).keySet().stream().filter(this::isBorder).toList();
+        return borders.stream().anyMatch(key -> at(key).numVoters().isPresent())
+                ? Optional.of(borders.get(borders.size() / 2))
+                : borders.stream().findFirst();
+    }
+
     /** The longest TTL in the span, so that a range loses nothing while it waits for its split. */
     public long gcTtlNanos(Span span) {
         long longest = at(span.start()).gcTtlNanos();

@@ -161,8 +161,7 @@ final class Relocations implements StoreQueue {
                 changing.add(range);
                 replicas.tell(
                         range,
-                        new Replica.ChangeReplicas(
-                                change.change().add(), change.change().remove()));
+                        new Replica.ChangeReplicas(change.change()));
             }
             case Transfer transfer -> {
                 replicas.tell(range, new Replica.TransferLease(transfer.to()));
@@ -180,9 +179,7 @@ final class Relocations implements StoreQueue {
         return switch (pending.request()) {
             case KvRequest.RelocateReplica move -> relocateReplica(move, range, pool);
             case KvRequest.RelocateLease(var _, NodeId to) ->
-                range.isOn(to)
-                        ? relocateLease(to, pool)
-                        : rejected(range.id() + " has no replica on " + to);
+                range.hasVoterOn(to) ? relocateLease(to, pool) : noVoter(range, to);
             case KvRequest.Scatter _ -> scatter(pending, range, configs.of(range), pool);
         };
     }
@@ -199,16 +196,22 @@ final class Relocations implements StoreQueue {
 
     private Step relocateReplica(
             KvRequest.RelocateReplica move, RangeDescriptor range, StorePool pool) {
-        if (range.isOn(move.to())) {
-            return range.isOn(move.from())
+        if (range.hasVoterOn(move.to())) {
+            return range.hasVoterOn(move.from())
                     ? rejected(range.id() + " already has a replica on " + move.to())
                     : done();
         }
-        if (!range.isOn(move.from())) {
-            return rejected(range.id() + " has no replica on " + move.from());
+        if (!range.hasVoterOn(move.from())) {
+            return noVoter(range, move.from());
         }
+        // A voter and a non-voter exchange their roles.
+        ReplicaChange.Kind kind = range.isOn(move.to()) ? ReplicaChange.Kind.DEMOTION : ReplicaChange.Kind.VOTER;
         return refusal(pool.store(move.to()))
-                .orElseGet(() -> new Change(ReplicaChange.move(move.from(), move.to())));
+                .orElseGet(() -> new Change(new ReplicaChange(Optional.of(move.to()), Optional.of(move.from()), kind)));
+    }
+
+    private static Step noVoter(RangeDescriptor range, NodeId node) {
+        return rejected(range.id() + (range.isOn(node) ? " has only a non-voting replica on " : " has no replica on ") + node);
     }
 
     private Step relocateLease(NodeId to, StorePool pool) {

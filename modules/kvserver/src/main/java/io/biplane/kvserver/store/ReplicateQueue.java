@@ -1,5 +1,6 @@
 package io.biplane.kvserver.store;
 
+import java.util.function.Supplier;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.kv.api.RangeDescriptor;
@@ -22,6 +23,11 @@ import java.util.TreeSet;
  * Changes the replicas of the ranges whose lease and leadership are here, one range at a time. The
  * {@link Allocator} says what a range needs; this class decides when, and which range comes first.
  * Source: CockroachDB {@code replicate_queue.go}.
+ *
+ * <p>Ranges whose zone sets {@code num_voters} take their places side by side, limited by the
+ * snapshots that the store can send. That is our choice: a multi-region schema has a range per
+ * index and region, and a run would otherwise spend most of its time on placing them. The replicas
+ * of dead and leaving nodes are still replaced one at a time.
  */
 final class ReplicateQueue implements StoreQueue {
     /**
@@ -35,6 +41,9 @@ final class ReplicateQueue implements StoreQueue {
      * choice.
      */
     private static final long NOTICE_NANOS = 1_000_000_000L;
+
+    /** Ranges that are placed side by side. Our choice. */
+    private static final int PLACING_MAX = 32;
 
     private final StoreSetup setup;
     private final Replicas replicas;
@@ -54,6 +63,9 @@ final class ReplicateQueue implements StoreQueue {
 
     /** The one range whose replicas are being changed; the next waits for its end. */
     private Optional<Order> underWay = Optional.empty();
+
+    /** The ranges that are being changed beside that one. */
+    private final Set<RangeId> placing = new TreeSet<>();
 
     /** When the ranges are looked through next; {@code Long.MAX_VALUE} before the first start. */
     private long dueNanos = Long.MAX_VALUE;
@@ -88,7 +100,12 @@ final class ReplicateQueue implements StoreQueue {
      */
     void onEnded(RangeId range, boolean isDone, long nowNanos) {
         overdue.remove(range);
-        if (isChanging(range)) {
+        if (placing.remove(range)) {
+            if (!isDone) {
+                pausedUntilNanos.put(range, nowNanos + NOTICE_NANOS);
+            }
+            dueNanos = nowNanos;
+        } else if (isChanging(range)) {
             if (!isDone) {
                 pausedUntilNanos.put(range, nowNanos + intervalNanos());
             }
@@ -123,7 +140,7 @@ final class ReplicateQueue implements StoreQueue {
         }
         Hosted before = replicas.byRange().get(status.range());
         boolean hasCome = before != null
-                && !(before.holdsLease() && before.isLeader())
+                && (!(before.holdsLease() && before.isLeader()) || isSplitOff(before, status))
                 && status.descriptor()
                         .filter(range -> needsRepair(range, allocation.pool()))
                         .isPresent();
@@ -131,6 +148,19 @@ final class ReplicateQueue implements StoreQueue {
             dueNanos = nowNanos;
         }
         return hasCome;
+    }
+
+    /** Whether a split has just left a range with one zone, which sets {@code num_voters}. */
+    private boolean isSplitOff(Hosted before, ReplicaStatus status) {
+        return !before.descriptor().map(RangeDescriptor::span).equals(status.descriptor().map(RangeDescriptor::span))
+                && status.descriptor().filter(range -> isPlacedInParallel(range, allocation::pool)).isPresent();
+    }
+
+    private boolean isPlacedInParallel(RangeDescriptor range, Supplier<StorePool> pool) {
+        return allocation.configs()
+                .filter(configs -> configs.of(range).numVoters().isPresent()
+                        && !new Allocator(pool.get(), range, configs.of(range)).hasReplicaToReplace())
+                .isPresent();
     }
 
     private boolean needsRepair(RangeDescriptor range, StorePool pool) {
@@ -143,12 +173,12 @@ final class ReplicateQueue implements StoreQueue {
     }
 
     boolean isIdle() {
-        return underWay.isEmpty();
+        return underWay.isEmpty() && placing.isEmpty();
     }
 
     /** Whether this queue's change of the range is under way. */
     boolean isChanging(RangeId range) {
-        return underWay.map(Order::range).equals(Optional.of(range));
+        return placing.contains(range) || underWay.map(Order::range).equals(Optional.of(range));
     }
 
     void reserve(RangeId range) {
@@ -169,7 +199,7 @@ final class ReplicateQueue implements StoreQueue {
     }
 
     private boolean mustWait(RangeId range) {
-        return pausedUntilNanos.containsKey(range) || reserved.contains(range);
+        return pausedUntilNanos.containsKey(range) || reserved.contains(range) || placing.contains(range);
     }
 
     /**
@@ -185,6 +215,11 @@ final class ReplicateQueue implements StoreQueue {
     /** Orders the most urgent repair; of equal ones, that whose turn it is. */
     private void scan(long nowNanos) {
         pausedUntilNanos.values().removeIf(until -> until <= nowNanos);
+        placing.retainAll(replicas.byRange().keySet());
+        StorePool pool = allocation.pool();
+        replicas.served().stream()
+                .filter(range -> isPlacedInParallel(range, () -> pool))
+                .forEach(range -> place(range, pool, nowNanos));
         if (underWay.filter(order -> nowNanos - order.sinceNanos() < TURN_NANOS).isPresent()) {
             return;
         }
@@ -197,11 +232,10 @@ final class ReplicateQueue implements StoreQueue {
         List<RangeId> inTurn = new ArrayList<>(replicas.byRange().keySet());
         inTurn.removeAll(overdue);
         inTurn.addAll(overdue);
-        StorePool pool = allocation.pool();
         List<Repair> repairs = new ArrayList<>();
         for (RangeId range : inTurn) {
             Optional<RangeDescriptor> served = replicas.byRange().get(range).served();
-            if (served.isEmpty() || mustWait(range)) {
+            if (served.isEmpty() || mustWait(range) || isPlacedInParallel(served.get(), () -> pool)) {
                 continue;
             }
             Optional<ReplicaChange> repair = repair(served.get(), pool);
@@ -217,6 +251,21 @@ final class ReplicateQueue implements StoreQueue {
         repairs.stream()
                 .min(urgency(pool))
                 .ifPresent(first -> order(first.range(), first.change(), nowNanos));
+    }
+
+    private void place(RangeDescriptor range, StorePool pool, long nowNanos) {
+        if (isChanging(range.id()) || placing.size() >= PLACING_MAX) {
+            return; // the end of a change brings the next look
+        }
+        Optional<ReplicaChange> repair = mustWait(range.id()) ? Optional.empty() : repair(range, pool);
+        if (repair.isPresent()) {
+            placing.add(range.id());
+            send(range.id(), repair.get());
+        } else if (needsRepair(range, pool)) {
+            lookSoon(nowNanos);
+        } else {
+            tried.remove(range.id());
+        }
     }
 
     /** A range that is about to be split waits, since each half may want other replicas. */
@@ -250,12 +299,16 @@ final class ReplicateQueue implements StoreQueue {
 
     private void order(RangeId range, ReplicaChange change, long nowNanos) {
         underWay = Optional.of(new Order(range, nowNanos));
+        send(range, change);
+    }
+
+    private void send(RangeId range, ReplicaChange change) {
         change.add()
                 .ifPresent(node ->
                         tried.computeIfAbsent(range, first -> new ArrayList<>()).add(node));
         replicas.byRange()
                 .get(range)
                 .ref()
-                .tell(new Replica.ChangeReplicas(change.add(), change.remove()));
+                .tell(new Replica.ChangeReplicas(change));
     }
 }

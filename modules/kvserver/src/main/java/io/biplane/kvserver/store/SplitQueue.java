@@ -66,12 +66,12 @@ final class SplitQueue extends AbstractBehavior<SplitQueue.Command> {
         this.answers = context.messageAdapter(BatchAnswer.class, Answered::new);
     }
 
-    /** Has the range split at its first border, if it has one. The right half is offered later. */
+    /** Has the range split at a border, if it has one. The halves are offered later. */
     static void offer(ActorContext<Store.Command> store, StoreSetup setup, RangeDescriptor range) {
         setup.views()
                 .spanConfigs()
                 .current()
-                .flatMap(configs -> configs.firstBorder(range.span()))
+                .flatMap(configs -> configs.nextSplit(range.span()))
                 .ifPresent(key -> of(store, setup).tell(new Split(key)));
     }
 

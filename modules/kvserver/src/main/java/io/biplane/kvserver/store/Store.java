@@ -1,5 +1,6 @@
 package io.biplane.kvserver.store;
 
+import io.biplane.kvserver.allocator.ReplicaChange;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.ChildFailed;
@@ -588,7 +589,7 @@ public final class Store extends AbstractBehavior<Store.Command> {
     }
 
     private Behavior<Command> onChangeReplicas(ChangeReplicas order) {
-        replicas.tell(order.range(), new Replica.ChangeReplicas(order.add(), order.remove()));
+        replicas.tell(order.range(), new Replica.ChangeReplicas(new ReplicaChange(order.add(), order.remove())));
         return this;
     }
 

@@ -138,7 +138,7 @@ public final class BudgetGuard {
                 .filter(range -> range.replicas().stream()
                                 .filter(ReplicaDescriptor::isVoter)
                                 .count()
-                        < Allocator.neededVoters(spans.of(range).numReplicas(), nodes))
+                        < Allocator.neededVoters(spans.of(range).voters(), nodes))
                 .findFirst()
                 .map(range -> rangeNames.apply(cluster.fullName(range.id().toString()))
                         + " is about to get more replicas");
@@ -309,11 +309,11 @@ public final class BudgetGuard {
             return Optional.empty();
         }
         RangeDescriptor first = dark.get(0);
-        List<String> left = first.replicas().stream()
+        List<String> left = first.votersAndLearners().stream()
                 .filter(replica -> copies.isGood(first, replica))
                 .map(replica -> cluster.nameOf(replica.node()))
                 .toList();
-        return Optional.of("of the " + first.replicas().size() + " copies of "
+        return Optional.of("of the " + first.votersAndLearners().size() + " copies of "
                 + rangeNames.apply(cluster.fullName(first.id().toString()))
                 + (left.isEmpty()
                         ? " none would be left"

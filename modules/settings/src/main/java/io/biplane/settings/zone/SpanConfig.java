@@ -93,7 +93,7 @@ public record SpanConfig(
 
     /** How many replicas do not vote, if the cluster has enough nodes. */
     public int nonVoters() {
-        return numReplicas - voters();
+        return Math.max(0, numReplicas - voters());
     }
 
     /** The fields that {@code SHOW ZONE CONFIGURATION} lists: those of regions only if in use. */

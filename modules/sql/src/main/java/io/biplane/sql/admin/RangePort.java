@@ -14,7 +14,7 @@ import java.util.Optional;
 @NullMarked
 public interface RangePort {
     /** A replica of a range. */
-    record Replica(long node, String locality, boolean isVoter) {}
+    record Replica(long node, String locality, boolean isVoter, boolean isNonVoter) {}
 
     /**
      * A range as the addressing records describe it.

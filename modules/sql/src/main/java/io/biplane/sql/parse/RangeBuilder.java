@@ -85,7 +85,7 @@ final class RangeBuilder {
         if (context.subject != null && context.subject.getText().equalsIgnoreCase("nonvoters")) {
             throw SqlError.unsupported(
                             "RELOCATE NONVOTERS",
-                            "All replicas vote. Use RELOCATE VOTERS.",
+                            "Place non-voters with the constraints of a zone.",
                             Names.position(context.subject))
                     .toException();
         }

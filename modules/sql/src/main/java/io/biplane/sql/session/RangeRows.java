@@ -88,8 +88,8 @@ final class RangeRows {
                         .<Object>map(RangePort.Replica::locality)
                         .toList()),
                 nodes(range, RangePort.Replica::isVoter),
-                SqlArray.EMPTY,
-                nodes(range, replica -> !replica.isVoter()),
+                nodes(range, RangePort.Replica::isNonVoter),
+                nodes(range, replica -> !replica.isVoter() && !replica.isNonVoter()),
                 time(range.splitEnforcedUntil())));
         details.ifPresent(held -> {
             row.addAll(

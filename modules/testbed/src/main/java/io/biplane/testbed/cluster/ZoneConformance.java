@@ -1,5 +1,6 @@
 package io.biplane.testbed.cluster;
 
+import java.util.function.Predicate;
 import io.biplane.base.id.NodeId;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
@@ -56,58 +57,96 @@ public final class ZoneConformance {
             return Optional.of("is not split where its zone changes");
         }
         SpanConfig config = configs.of(range);
-        // During a move, the voters that will stay.
-        List<NodeId> voters = range.replicas().stream()
-                .filter(replica -> replica.type().votesInNew())
-                .map(ReplicaDescriptor::node)
-                .toList();
-        List<NodeId> free = live.stream().filter(node -> !voters.contains(node)).toList();
-        return wrongCount(config, voters, free)
-                .or(() -> unmetConstraint(config, voters, free))
+        // During a move, the replicas that will stay.
+        List<NodeId> voters = nodes(range, replica -> replica.type().votesInNew());
+        List<NodeId> nonVoters = nodes(range, replica ->
+                replica.isNonVoter() || replica.type() == ReplicaDescriptor.Type.VOTER_DEMOTING);
+        List<NodeId> all = Stream.concat(voters.stream(), nonVoters.stream()).toList();
+        List<NodeId> free = live.stream().filter(node -> !all.contains(node)).toList();
+        List<NodeId> notVoting = live.stream().filter(node -> !voters.contains(node)).toList();
+        boolean allVote = config.numVoters().isEmpty();
+        return wrongCount(voters, config.voters(), suitable(suitable(notVoting, config.constraints()), config.voterConstraints()))
+                .map(count -> "has " + count + " voters, and " + (allVote ? "num_replicas" : "num_voters") + " is " + config.voters())
+                .or(() -> wrongCount(nonVoters, config.nonVoters(), suitable(free, config.constraints()))
+                        .map(count -> "has " + count + " non-voters, and its zone asks for " + config.nonVoters()))
+                .or(() -> unmetConstraint(config.voterConstraints(), voters, notVoting, "voters"))
+                .or(() -> unmetConstraint(config.constraints(), all, free, allVote ? "voters" : "replicas"))
+                .or(() -> allVote ? Optional.empty() : crowdedRegion(config, voters, notVoting))
                 .or(() -> cluster.leaseholder(range.id())
                         .flatMap(holder -> misplacedLease(config, voters, holder)));
     }
 
-    private Optional<String> wrongCount(SpanConfig config, List<NodeId> voters, List<NodeId> free) {
-        long suitable = free.stream()
-                .filter(node -> config.constraints().isEmpty()
-                        || config.constraints().stream()
-                                .anyMatch(conjunction -> satisfies(node, conjunction)))
-                .count();
-        long reachable = suitable + voters.stream().filter(live::contains).count();
-        boolean isWrong = voters.size() > config.numReplicas()
-                || (voters.size() < config.numReplicas() && reachable >= config.numReplicas());
-        return isWrong
-                ? Optional.of("has " + voters.size() + " voters, and num_replicas is "
-                        + config.numReplicas())
-                : Optional.empty();
+    private static List<NodeId> nodes(RangeDescriptor range, Predicate<ReplicaDescriptor> which) {
+        return range.replicas().stream().filter(which).map(ReplicaDescriptor::node).toList();
+    }
+
+    private List<NodeId> suitable(List<NodeId> nodes, List<Conjunction> constraints) {
+        return nodes.stream()
+                .filter(node -> constraints.isEmpty()
+                        || constraints.stream().anyMatch(conjunction -> satisfies(node, conjunction)))
+                .toList();
+    }
+
+    /** The number of replicas, if it is too high, or too low although there are nodes for all. */
+    private Optional<Integer> wrongCount(List<NodeId> replicas, int wanted, List<NodeId> free) {
+        long reachable = free.size() + replicas.stream().filter(live::contains).count();
+        return Optional.of(replicas.size())
+                .filter(count -> count > wanted || (count < wanted && reachable >= wanted));
     }
 
     private Optional<String> unmetConstraint(
-            SpanConfig config, List<NodeId> voters, List<NodeId> free) {
-        // With too few nodes the range has fewer voters than the constraints count.
-        if (voters.size() < config.countedReplicas()
-                && voters.stream().allMatch(voter -> isNeeded(voter, config, voters))) {
+            List<Conjunction> constraints, List<NodeId> replicas, List<NodeId> free, String role) {
+        // With too few nodes the range has fewer replicas than the constraints count.
+        if (replicas.size() < constraints.stream().mapToLong(Conjunction::replicas).sum()
+                && replicas.stream().allMatch(node -> isNeeded(node, constraints, replicas))) {
             return Optional.empty();
         }
-        for (Conjunction conjunction : config.constraints()) {
+        for (Conjunction conjunction : constraints) {
             long wanted = conjunction.replicas() == Conjunction.ALL
-                    ? voters.size()
+                    ? replicas.size()
                     : conjunction.replicas();
-            long matching = matching(voters, conjunction);
+            long matching = matching(replicas, conjunction);
             if (matching < wanted && free.stream().anyMatch(node -> satisfies(node, conjunction))) {
-                return Optional.of("has " + matching + " of " + wanted + " voters in "
+                return Optional.of("has " + matching + " of " + wanted + " " + role + " in "
                         + conjunction.constraints());
             }
         }
         return Optional.empty();
     }
 
-    /** Whether a counted constraint would be short without the voter. */
-    private boolean isNeeded(NodeId voter, SpanConfig config, List<NodeId> voters) {
-        return config.constraints().stream()
-                .anyMatch(conjunction -> satisfies(voter, conjunction)
-                        && matching(voters, conjunction) <= conjunction.replicas());
+    /**
+     * A region with a majority of the voters, one of which the constraints would let go to a region
+     * with at least two fewer. The range would not survive the loss of that region.
+     */
+    private Optional<String> crowdedRegion(SpanConfig config, List<NodeId> voters, List<NodeId> notVoting) {
+        List<NodeId> targets = suitable(notVoting, config.constraints());
+        boolean areBound = config.voterConstraints().stream().anyMatch(each -> each.replicas() == Conjunction.ALL);
+        if (areBound || !live.containsAll(voters)) {
+            return Optional.empty();
+        }
+        return voters.stream()
+                .filter(voter -> 2 * beside(voter, voters) > voters.size())
+                .filter(voter -> !isNeeded(voter, config.voterConstraints(), voters)
+                        && !isNeeded(voter, config.constraints(), voters))
+                .filter(voter -> targets.stream().anyMatch(to -> beside(to, voters) + 2 <= beside(voter, voters)))
+                .findFirst()
+                .map(voter -> "has " + beside(voter, voters) + " of its " + voters.size() + " voters in " + region(voter));
+    }
+
+    /** How many of the nodes are in the region of {@code node}. */
+    private long beside(NodeId node, List<NodeId> nodes) {
+        return nodes.stream().filter(other -> region(other).equals(region(node))).count();
+    }
+
+    private String region(NodeId node) {
+        return cluster.nodeOf(node).map(machine -> machine.config().region()).orElse("");
+    }
+
+    /** Whether a counted constraint would be short without the replica. */
+    private boolean isNeeded(NodeId replica, List<Conjunction> constraints, List<NodeId> replicas) {
+        return constraints.stream()
+                .anyMatch(conjunction -> satisfies(replica, conjunction)
+                        && matching(replicas, conjunction) <= conjunction.replicas());
     }
 
     private long matching(List<NodeId> nodes, Conjunction conjunction) {

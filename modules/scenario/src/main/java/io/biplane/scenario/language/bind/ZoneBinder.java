@@ -52,6 +52,10 @@ final class ZoneBinder {
         TreeMap<ZoneField, String> values = new TreeMap<>();
         fields.optional(ZoneKeys.NUM_REPLICAS)
                 .ifPresent(count -> values.put(ZoneField.NUM_REPLICAS, count.toString()));
+        fields.optional(ZoneKeys.NUM_VOTERS)
+                .ifPresent(count -> values.put(ZoneField.NUM_VOTERS, count.toString()));
+        fields.optional(ZoneKeys.VOTER_CONSTRAINTS)
+                .ifPresent(text -> values.put(ZoneField.VOTER_CONSTRAINTS, text));
         fields.optional(ZoneKeys.GC_TTL_SECONDS)
                 .ifPresent(ttl -> values.put(ZoneField.GC_TTL_SECONDS, ttl.toString()));
         fields.optional(ZoneKeys.RANGE_MAX_BYTES)

@@ -36,7 +36,15 @@ public final class ZoneKeys {
     public static final SchemaKey<Integer> NUM_REPLICAS = optional(
             ZoneField.NUM_REPLICAS.toString(),
             Quantities.count("replica-count", 1, 300),
-            "Voters of each range, as far as the nodes suffice.");
+            "Replicas of each range, as far as the nodes suffice.");
+    public static final SchemaKey<Integer> NUM_VOTERS = optional(
+            ZoneField.NUM_VOTERS.toString(),
+            Quantities.count("replica-count", 1, 300),
+            "How many of the replicas vote. Default: all.");
+    public static final SchemaKey<String> VOTER_CONSTRAINTS = optional(
+            ZoneField.VOTER_CONSTRAINTS.toString(),
+            quoted(ZoneField.VOTER_CONSTRAINTS, "[+region=us-east]"),
+            "Where all voters have to be, or so many each. A table that sets it sets num_voters too.");
     public static final SchemaKey<String> CONSTRAINTS = optional(
             ZoneField.CONSTRAINTS.toString(),
             quoted(ZoneField.CONSTRAINTS, "[+region=us-east]"),
@@ -59,7 +67,9 @@ public final class ZoneKeys {
             "zone-config",
             "The fields of CONFIGURE ZONE (docs/ranges.md). The scenario begins when the ranges have moved accordingly.",
             NUM_REPLICAS,
+            NUM_VOTERS,
             CONSTRAINTS,
+            VOTER_CONSTRAINTS,
             LEASE_PREFERENCES,
             GC_TTL_SECONDS,
             RANGE_MAX_BYTES);

@@ -1,0 +1,99 @@
+package io.biplane.integration.ranges;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.biplane.integration.fixture.TestCluster;
+import io.biplane.kernel.network.Latency;
+import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.sql.session.ResultColumn;
+import io.biplane.sql.session.StatementResult;
+import io.biplane.testbed.cluster.ClusterConfig;
+import io.biplane.testbed.cluster.NodeConfig;
+import io.biplane.testbed.cluster.VirtualClusterConfig;
+import io.biplane.testbed.cluster.ZoneConformance;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Nodes 1 to 3 are in region a, 4 to 6 in b and 7 to 9 in c, a round trip of 66 ms apart. */
+class NonVotersTest {
+    private static final List<String> REGIONS = List.of("a", "b", "c");
+    private static final long ONE_WAY_NANOS = 33_000_000L;
+
+    private final TestCluster test = TestCluster.up(Long.getLong("seed", 1), ClusterConfig.of(9, TestCluster.V25_2)
+            .withNodes(IntStream.rangeClosed(1, 9)
+                    .mapToObj(n -> NodeConfig.of(n).at(REGIONS.get((n - 1) / 3), "z" + n))
+                    .toList())
+            .with(VirtualClusterConfig.of("main", 1)));
+
+    @AfterEach
+    void close() {
+        test.close();
+    }
+
+    private void configure(String table, String home, int voters) {
+        test.rows("main", "ALTER TABLE " + table + " CONFIGURE ZONE USING num_replicas = 5, num_voters = " + voters
+                + ", constraints = '{+region=a: 1, +region=b: 1, +region=c: 1}', voter_constraints = '"
+                + (voters == 3 ? "[+region=%s]" : "{+region=%s: 2}").formatted(home)
+                + "', lease_preferences = '[[+region=" + home + "]]'");
+    }
+
+    private void awaitPlacement(int secondsMax) {
+        long t0 = test.sim.nowNanos();
+        for (int i = 0; i < 4 * secondsMax && !isPlaced(); i++) {
+            test.runFor(0.25);
+        }
+        System.out.println("PLACED " + (test.sim.nowNanos() - t0) / 1e9);
+        assertThat(ZoneConformance.firstViolation(test.cluster)).isEmpty();
+    }
+
+    private boolean isPlaced() {
+        return test.cluster.ranges().stream().noneMatch(RangeDescriptor::isChanging)
+                && ZoneConformance.firstViolation(test.cluster).isEmpty();
+    }
+
+    /** The regions of the nodes in a column of SHOW RANGES, such as {@code aab}. */
+    private String regions(String table, String column) {
+        StatementResult result = test.sql("main", "SHOW RANGES FROM TABLE " + table);
+        int index = result.columns().stream().map(ResultColumn::name).toList().indexOf(column);
+        return result.columns().get(index).type().kind().format(result.rows().getFirst().value(index))
+                .replaceAll("[{},]", "")
+                .replaceAll("[1-3]", "a")
+                .replaceAll("[4-6]", "b")
+                .replaceAll("[7-9]", "c");
+    }
+
+    @Test
+    void when_zonesChange_then_replicasAreAddedPromotedDemotedAndRemovedWithinSeconds() {
+        int tables = Integer.getInteger("tables", 6);
+        for (int i = 0; i < tables; i++) {
+            test.rows("main", "CREATE TABLE t" + i + " (k INT8 PRIMARY KEY)");
+        }
+        test.rows("main", "INSERT INTO t1 VALUES (1)");
+        for (int i = 0; i < tables; i++) {
+            configure("t" + i, REGIONS.get(i % 3), 3);
+        }
+        test.sim.network().betweenRegions(Latency.fixed(ONE_WAY_NANOS));
+        awaitPlacement(30);
+        assertThat(regions("t1", "voting_replicas")).isEqualTo("bbb");
+        assertThat(regions("t1", "non_voting_replicas")).isEqualTo("ac");
+        assertThat(regions("t1", "learner_replicas")).isEmpty();
+
+        configure("t1", "b", 5);
+        configure("t2", "a", 3);
+        awaitPlacement(30);
+        assertThat(regions("t1", "voting_replicas")).isIn("aabbc", "abbcc");
+        assertThat(regions("t2", "voting_replicas")).isEqualTo("aaa");
+        assertThat(regions("t2", "non_voting_replicas")).isEqualTo("bc");
+
+        configure("t1", "c", 3);
+        test.rows("main", "ALTER TABLE t2 CONFIGURE ZONE DISCARD");
+        awaitPlacement(30);
+        assertThat(regions("t1", "voting_replicas")).isEqualTo("ccc");
+        assertThat(regions("t2", "non_voting_replicas")).isEmpty();
+        assertThat(test.rows("main", "SELECT k FROM t1")).hasSize(1);
+    }
+}
