@@ -2,7 +2,6 @@ package io.biplane.runner;
 
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kv.api.RangeDescriptor;
-import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.node.drain.DrainOptions;
 import io.biplane.runner.VerbExecutor.Firing;
 import io.biplane.runner.api.StepOutcome;
@@ -275,7 +274,7 @@ final class Rollout {
                 .count();
         boolean lacksMachines = ranges.stream()
                 .anyMatch(range -> range.replicas().stream()
-                                .filter(ReplicaDescriptor::isVoter)
+                                .filter(replica -> replica.isVoter() || replica.isNonVoter())
                                 .count()
                         > machines);
         return Optional.of(new Obstacle(

@@ -138,7 +138,8 @@ final class DemoCommands implements ConsoleCommand {
                     String.join(
                             " ",
                             range.replicas().stream()
-                                    .map(replica -> cluster.nameOf(replica.node()))
+                                    .map(replica -> cluster.nameOf(replica.node())
+                                            + (replica.isNonVoter() ? "(non-voting)" : ""))
                                     .toList())));
         }
         return ResultTable.of(rows);

@@ -80,6 +80,7 @@ final class Sentences {
                         .replaceFirst(found -> SimClusters.beside(host, found.group(1))
                                 + switch (found.group(2)) {
                                     case "L" -> " (catching up)";
+                                    case "N" -> " (non-voting)";
                                     case "+" -> " (joining)";
                                     case "-" -> " (leaving)";
                                     default -> found.group(2);

@@ -4,6 +4,7 @@ import io.biplane.base.id.TenantId;
 import io.biplane.gateway.http.ClusterStatus.VirtualCluster;
 import io.biplane.gateway.watch.FaultLog;
 import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kv.keys.Keyspace;
 import io.biplane.kv.keys.TenantKeys;
@@ -38,6 +39,7 @@ final class SystemPages {
      * @param virtualCluster whose data it holds
      * @param role the name of a range of the control plane; otherwise empty
      * @param state {@code healthy}, {@code under-replicated} or {@code unavailable}
+     * @param nonVoters those of the replicas that do not vote
      */
     record Range(
             String id,
@@ -47,7 +49,8 @@ final class SystemPages {
             String state,
             Optional<String> leaseholder,
             Optional<String> leader,
-            List<String> replicas) {}
+            List<String> replicas,
+            List<String> nonVoters) {}
 
     record Ranges(List<Node> nodes, List<Range> ranges) {}
 
@@ -130,6 +133,10 @@ final class SystemPages {
                         cluster.leaseholder(range.id()).map(cluster::nameOf),
                         cluster.leader(range.id()).map(cluster::nameOf),
                         range.replicas().stream()
+                                .map(replica -> cluster.nameOf(replica.node()))
+                                .toList(),
+                        range.replicas().stream()
+                                .filter(ReplicaDescriptor::isNonVoter)
                                 .map(replica -> cluster.nameOf(replica.node()))
                                 .toList()))
                 .toList();

@@ -86,7 +86,15 @@ public final class RangeHealth {
         if (2 * reached <= voters.size()) {
             return State.UNAVAILABLE;
         }
-        return reached == voters.size() ? State.HEALTHY : State.UNDER_REPLICATED;
+        boolean hasNonVoters = range.replicas().stream()
+                .filter(ReplicaDescriptor::isNonVoter)
+                .allMatch(replica -> cluster.nodeOf(replica.node())
+                        .filter(node -> works(node)
+                                && working.stream()
+                                        .anyMatch(voter ->
+                                                Links.connect(network, voter.name(), node.name())))
+                        .isPresent());
+        return reached == voters.size() && hasNonVoters ? State.HEALTHY : State.UNDER_REPLICATED;
     }
 
     /** A node that has not finished its start already takes part in Raft. */

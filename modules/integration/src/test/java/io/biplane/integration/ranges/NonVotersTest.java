@@ -2,8 +2,8 @@ package io.biplane.integration.ranges;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.base.random.Latency;
 import io.biplane.integration.fixture.TestCluster;
-import io.biplane.kernel.network.Latency;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.sql.session.ResultColumn;
 import io.biplane.sql.session.StatementResult;
@@ -11,10 +11,13 @@ import io.biplane.testbed.cluster.ClusterConfig;
 import io.biplane.testbed.cluster.NodeConfig;
 import io.biplane.testbed.cluster.VirtualClusterConfig;
 import io.biplane.testbed.cluster.ZoneConformance;
+import io.biplane.testbed.metrics.MetricRegistry;
+import io.biplane.testbed.metrics.NodeMetrics;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -23,11 +26,15 @@ class NonVotersTest {
     private static final List<String> REGIONS = List.of("a", "b", "c");
     private static final long ONE_WAY_NANOS = 33_000_000L;
 
-    private final TestCluster test = TestCluster.up(Long.getLong("seed", 1), ClusterConfig.of(9, TestCluster.V25_2)
-            .withNodes(IntStream.rangeClosed(1, 9)
-                    .mapToObj(n -> NodeConfig.of(n).at(REGIONS.get((n - 1) / 3), "z" + n))
-                    .toList())
-            .with(VirtualClusterConfig.of("main", 1)));
+    private final TestCluster test = TestCluster.up(
+            Long.getLong("seed", 1),
+            ClusterConfig.of(9, TestCluster.V25_2)
+                    .withNodes(IntStream.rangeClosed(1, 9)
+                            .mapToObj(n -> NodeConfig.of(n).at(REGIONS.get((n - 1) / 3), "z" + n))
+                            .toList())
+                    .with(VirtualClusterConfig.of("main", 1)));
+
+    private final MetricRegistry metrics = MetricRegistry.watch(test.cluster);
 
     @AfterEach
     void close() {
@@ -35,10 +42,13 @@ class NonVotersTest {
     }
 
     private void configure(String table, String home, int voters) {
-        test.rows("main", "ALTER TABLE " + table + " CONFIGURE ZONE USING num_replicas = 5, num_voters = " + voters
-                + ", constraints = '{+region=a: 1, +region=b: 1, +region=c: 1}', voter_constraints = '"
-                + (voters == 3 ? "[+region=%s]" : "{+region=%s: 2}").formatted(home)
-                + "', lease_preferences = '[[+region=" + home + "]]'");
+        test.rows(
+                "main",
+                "ALTER TABLE " + table + " CONFIGURE ZONE USING num_replicas = 5, num_voters = "
+                        + voters
+                        + ", constraints = '{+region=a: 1, +region=b: 1, +region=c: 1}', voter_constraints = '"
+                        + (voters == 3 ? "[+region=%s]" : "{+region=%s: 2}").formatted(home)
+                        + "', lease_preferences = '[[+region=" + home + "]]'");
     }
 
     private void awaitPlacement(int secondsMax) {
@@ -59,7 +69,11 @@ class NonVotersTest {
     private String regions(String table, String column) {
         StatementResult result = test.sql("main", "SHOW RANGES FROM TABLE " + table);
         int index = result.columns().stream().map(ResultColumn::name).toList().indexOf(column);
-        return result.columns().get(index).type().kind().format(result.rows().getFirst().value(index))
+        return result.columns()
+                .get(index)
+                .type()
+                .kind()
+                .format(result.rows().getFirst().value(index))
                 .replaceAll("[{},]", "")
                 .replaceAll("[1-3]", "a")
                 .replaceAll("[4-6]", "b")
@@ -95,5 +109,48 @@ class NonVotersTest {
         assertThat(regions("t1", "voting_replicas")).isEqualTo("ccc");
         assertThat(regions("t2", "non_voting_replicas")).isEmpty();
         assertThat(test.rows("main", "SELECT k FROM t1")).hasSize(1);
+        assertThat(List.of("removenonvoterreplica", "nonvoterpromotions", "voterdemotions"))
+                .allSatisfy(name -> assertThat(sum("queue_replicate_" + name)).isPositive());
+    }
+
+    @Test
+    void when_aTableHasNonVoters_then_theyServeStaleReadsAndAreInNoQuorum() {
+        test.rows("main", "CREATE TABLE t (k INT8 PRIMARY KEY)");
+        test.rows("main", "INSERT INTO t VALUES (1)");
+        test.rows("main", "ALTER TABLE t CONFIGURE ZONE USING constraints = '[+region=a]'");
+        awaitPlacement(30);
+        configure("t", "a", 3);
+        awaitPlacement(30);
+        assertThat(sum("queue_replicate_addnonvoterreplica")).isEqualTo(2);
+        test.sim.network().betweenRegions(Latency.fixed(ONE_WAY_NANOS));
+        test.runFor(5);
+
+        String stale = "SELECT k FROM t AS OF SYSTEM TIME follower_read_timestamp() WHERE k = 1";
+        assertThat(leastNanos("n8", stale)).isLessThan(ONE_WAY_NANOS);
+        assertThat(leastNanos("n8", "SELECT k FROM t WHERE k = 1"))
+                .isGreaterThan(2 * ONE_WAY_NANOS);
+        assertThat(leastNanos("n1", "UPSERT INTO t VALUES (2)")).isLessThan(ONE_WAY_NANOS);
+    }
+
+    /** The latency of a statement once the node's caches are warm. */
+    private long leastNanos(String node, String sql) {
+        long least = Long.MAX_VALUE;
+        for (int i = 0; i < 3; i++) {
+            long start = test.sim.nowNanos();
+            List<StatementResult> results = new ArrayList<>();
+            test.cluster.node(node).runSql("main", sql, results::add);
+            test.runUntil(() -> !results.isEmpty(), 10);
+            assertThat(results.getFirst().error()).isEmpty();
+            least = Math.min(least, test.sim.nowNanos() - start);
+        }
+        return least;
+    }
+
+    private long sum(String metric) {
+        return metrics.read().values().stream()
+                .flatMap(node -> node.samples().stream())
+                .filter(sample -> sample.name().equals(metric))
+                .mapToLong(NodeMetrics.Sample::value)
+                .sum();
     }
 }

@@ -1,12 +1,10 @@
 package io.biplane.kvserver.allocator;
 
-import java.util.function.Predicate;
-import java.util.function.Function;
-import io.biplane.settings.zone.Conjunction;
-import io.biplane.kvserver.allocator.ReplicaChange.Kind;
 import io.biplane.base.id.NodeId;
 import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kvserver.allocator.ReplicaChange.Kind;
 import io.biplane.kvserver.change.NodeState;
+import io.biplane.settings.zone.Conjunction;
 import io.biplane.settings.zone.SpanConfig;
 
 import java.util.ArrayList;
@@ -14,6 +12,8 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
@@ -29,7 +29,8 @@ public final class Allocator {
     private final List<StoreDescriptor> voters;
 
     /** One replica in the role of another, and how well the range fits then. */
-    private record Swap(StoreDescriptor from, StoreDescriptor to, Kind kind, Layout after, Fit fit) {
+    private record Swap(
+            StoreDescriptor from, StoreDescriptor to, Kind kind, Layout after, Fit fit) {
         ReplicaChange change() {
             return new ReplicaChange(Optional.of(to.node()), Optional.of(from.node()), kind);
         }
@@ -88,11 +89,17 @@ public final class Allocator {
         return repairVoters(holder, tried)
                 .or(() -> present.unmetVoters() == 0
                         ? Optional.empty()
-                        : best(swaps(fit -> fit.unmetVoters() < present.unmetVoters()), holder, tried))
+                        : best(
+                                swaps(fit -> fit.unmetVoters() < present.unmetVoters()),
+                                holder,
+                                tried))
                 .or(() -> repairNonVoters(tried))
                 .or(() -> present.meetsConstraints()
                         ? Optional.empty()
-                        : best(swaps(fit -> Fit.BY_CONSTRAINTS.compare(fit, present) < 0), holder, tried))
+                        : best(
+                                swaps(fit -> Fit.BY_CONSTRAINTS.compare(fit, present) < 0),
+                                holder,
+                                tried))
                 .or(() -> best(spreadingSwaps(), holder, tried));
     }
 
@@ -100,14 +107,17 @@ public final class Allocator {
         if (hasSurplus()) {
             StoreDescriptor spare = leastNeeded(holder);
             return Optional.of(new ReplicaChange(
-                    Optional.empty(), Optional.of(spare.node()), mayDemote(spare) ? Kind.DEMOTION : Kind.VOTER));
+                    Optional.empty(),
+                    Optional.of(spare.node()),
+                    mayDemote(spare) ? Kind.DEMOTION : Kind.VOTER));
         }
         // Those that still vote come last.
         for (StoreDescriptor gone : voters.stream()
                 .filter(StoreDescriptor::isDeadOrLeaving)
                 .sorted(Comparator.comparing(StoreDescriptor::isLive))
                 .toList()) {
-            Optional<NodeId> target = target(voterCandidates(), layout.without(gone)::withVoter, tried);
+            Optional<NodeId> target =
+                    target(voterCandidates(), layout.without(gone)::withVoter, tried);
             if (target.isPresent() || isSpared(gone)) {
                 return Optional.of(new ReplicaChange(target, Optional.of(gone.node())));
             }
@@ -129,17 +139,20 @@ public final class Allocator {
         }
         for (StoreDescriptor gone : layout.nonVoters()) {
             if (gone.isDeadOrLeaving()) {
-                Optional<NodeId> target = target(nonVoterCandidates(), layout.without(gone)::withNonVoter, tried);
+                Optional<NodeId> target =
+                        target(nonVoterCandidates(), layout.without(gone)::withNonVoter, tried);
                 boolean isSpared = !pool.staying().contains(gone.node())
                         && pool.staying().stream().allMatch(range::isOn);
                 if (target.isPresent() || isSpared) {
-                    return Optional.of(new ReplicaChange(target, Optional.of(gone.node()), Kind.NON_VOTER));
+                    return Optional.of(
+                            new ReplicaChange(target, Optional.of(gone.node()), Kind.NON_VOTER));
                 }
             }
         }
         return lacksNonVoter()
                 ? target(nonVoterCandidates(), layout::withNonVoter, tried)
-                        .map(node -> new ReplicaChange(Optional.of(node), Optional.empty(), Kind.NON_VOTER))
+                        .map(node -> new ReplicaChange(
+                                Optional.of(node), Optional.empty(), Kind.NON_VOTER))
                 : Optional.empty();
     }
 
@@ -147,7 +160,8 @@ public final class Allocator {
         return swaps.stream()
                 .min(Comparator.comparing(Swap::fit)
                         .thenComparing(swap -> swap.from().isAvailable())
-                        .thenComparingInt(swap -> Collections.frequency(tried, swap.to().node()))
+                        .thenComparingInt(
+                                swap -> Collections.frequency(tried, swap.to().node()))
                         .thenComparing(swap -> swap.from().node().equals(holder))
                         .thenComparingInt(swap -> -swap.gap()))
                 .map(Swap::change);
@@ -169,7 +183,8 @@ public final class Allocator {
 
     private boolean lacksNonVoter() {
         return layout.nonVoters().size() < config.nonVoters()
-                && pool.staying().stream().anyMatch(node -> !range.isOn(node) && isAllowed(pool.store(node)));
+                && pool.staying().stream()
+                        .anyMatch(node -> !range.isOn(node) && isAllowed(pool.store(node)));
     }
 
     private boolean hasSurplusNonVoter() {
@@ -178,7 +193,9 @@ public final class Allocator {
 
     /** Whether a voter that gives up its vote can be one of the non-voters that are missing. */
     private boolean mayDemote(StoreDescriptor voter) {
-        return layout.nonVoters().size() < config.nonVoters() && voter.isAvailable() && isAllowed(voter);
+        return layout.nonVoters().size() < config.nonVoters()
+                && voter.isAvailable()
+                && isAllowed(voter);
     }
 
     /**
@@ -216,7 +233,8 @@ public final class Allocator {
                         .thenComparing(
                                 store -> store.isAvailable() || store.node().equals(holder))
                         .thenComparing(store -> fit(layout.without(store)), Fit.BY_CONSTRAINTS)
-                        .thenComparingInt(store -> leaseRank(layout.without(store).voters()))
+                        .thenComparingInt(
+                                store -> leaseRank(layout.without(store).voters()))
                         .thenComparing(store -> store.node().equals(holder))
                         .thenComparing(store -> fit(layout.without(store)))
                         .thenComparingInt(store -> -replicas(store))
@@ -236,8 +254,7 @@ public final class Allocator {
         boolean areAllTaken =
                 others.stream().map(StoreDescriptor::node).toList().containsAll(staying);
         return !staying.contains(leaving.node())
-                && (areAllTaken
-                        || others.size() >= neededVoters(config.voters(), staying.size()))
+                && (areAllTaken || others.size() >= neededVoters(config.voters(), staying.size()))
                 && staying.size() >= RangeDescriptor.VOTERS_MIN
                 && 2 * live > others.size();
     }
@@ -247,7 +264,9 @@ public final class Allocator {
      * emptiest, the lowest id.
      */
     private Optional<NodeId> target(
-            List<StoreDescriptor> candidates, Function<StoreDescriptor, Layout> with, List<NodeId> tried) {
+            List<StoreDescriptor> candidates,
+            Function<StoreDescriptor, Layout> with,
+            List<NodeId> tried) {
         return candidates.stream()
                 .min(Comparator.<StoreDescriptor, Fit>comparing(store -> fit(with.apply(store)))
                         .thenComparing(store -> !store.isConnected())
@@ -327,7 +346,8 @@ public final class Allocator {
     public Optional<ReplicaChange> towardsLessLoad(NodeId holder, ToDoubleFunction<NodeId> load) {
         int bestRank = leaseRank(voters);
         return optionalSwaps().stream()
-                .filter(swap -> swap.kind() == Kind.VOTER && !swap.from().node().equals(holder)
+                .filter(swap -> swap.kind() == Kind.VOTER
+                        && !swap.from().node().equals(holder)
                         && leaseRank(List.of(swap.to())) <= bestRank)
                 .min(Comparator.<Swap>comparingDouble(
                                 swap -> load.applyAsDouble(swap.to().node()))
@@ -409,14 +429,16 @@ public final class Allocator {
 
     private boolean mayVote(StoreDescriptor store) {
         return isAllowed(store)
-                && allows(config.voterConstraints(), config.countedVoters(), config.voters(), store);
+                && allows(
+                        config.voterConstraints(), config.countedVoters(), config.voters(), store);
     }
 
     /**
      * A range stays short of replicas rather than use a store that its constraints exclude. Source:
      * CockroachDB {@code allocateConstraintsCheck}.
      */
-    private static boolean allows(List<Conjunction> constraints, long counted, int wanted, StoreDescriptor store) {
+    private static boolean allows(
+            List<Conjunction> constraints, long counted, int wanted, StoreDescriptor store) {
         return constraints.isEmpty()
                 || (counted > 0 && counted < wanted)
                 || constraints.stream().anyMatch(store::satisfies);

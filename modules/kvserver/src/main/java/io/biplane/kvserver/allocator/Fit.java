@@ -14,13 +14,15 @@ import java.util.List;
  * @param sharedVoterTiers locality tiers that two voters have in common, summed over all pairs
  * @param sharedTiers the same over all replicas
  */
-record Fit(long unmetVoters, long unmet, long sharedVoterTiers, long sharedTiers) implements Comparable<Fit> {
+record Fit(long unmetVoters, long unmet, long sharedVoterTiers, long sharedTiers)
+        implements Comparable<Fit> {
     /** Leaves diversity aside. */
     static final Comparator<Fit> BY_CONSTRAINTS =
             Comparator.comparingLong(Fit::unmetVoters).thenComparingLong(Fit::unmet);
 
     /** Leaves the diversity of non-voters aside. */
-    static final Comparator<Fit> BY_SURVIVAL = BY_CONSTRAINTS.thenComparingLong(Fit::sharedVoterTiers);
+    static final Comparator<Fit> BY_SURVIVAL =
+            BY_CONSTRAINTS.thenComparingLong(Fit::sharedVoterTiers);
 
     static Fit of(Layout layout, SpanConfig config) {
         List<StoreDescriptor> all = layout.all();

@@ -14,7 +14,9 @@ import java.util.stream.Stream;
 record Layout(List<StoreDescriptor> voters, List<StoreDescriptor> nonVoters) {
     static Layout of(RangeDescriptor range, StorePool pool) {
         return new Layout(
-                range.votersAndLearners().stream().map(replica -> pool.store(replica.node())).toList(),
+                range.votersAndLearners().stream()
+                        .map(replica -> pool.store(replica.node()))
+                        .toList(),
                 range.replicas().stream()
                         .filter(ReplicaDescriptor::isNonVoter)
                         .map(replica -> pool.store(replica.node()))
@@ -22,7 +24,9 @@ record Layout(List<StoreDescriptor> voters, List<StoreDescriptor> nonVoters) {
     }
 
     List<StoreDescriptor> all() {
-        return nonVoters.isEmpty() ? voters : Stream.concat(voters.stream(), nonVoters.stream()).toList();
+        return nonVoters.isEmpty()
+                ? voters
+                : Stream.concat(voters.stream(), nonVoters.stream()).toList();
     }
 
     Layout without(StoreDescriptor store) {
@@ -43,9 +47,12 @@ record Layout(List<StoreDescriptor> voters, List<StoreDescriptor> nonVoters) {
         return Stream.concat(stores.stream(), Stream.of(more)).toList();
     }
 
-    private static List<StoreDescriptor> without(List<StoreDescriptor> stores, StoreDescriptor gone) {
+    private static List<StoreDescriptor> without(
+            List<StoreDescriptor> stores, StoreDescriptor gone) {
         return stores.isEmpty()
                 ? stores
-                : stores.stream().filter(store -> !store.node().equals(gone.node())).toList();
+                : stores.stream()
+                        .filter(store -> !store.node().equals(gone.node()))
+                        .toList();
     }
 }

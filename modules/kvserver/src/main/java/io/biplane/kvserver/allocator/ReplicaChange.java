@@ -12,7 +12,9 @@ public record ReplicaChange(Optional<NodeId> add, Optional<NodeId> remove, Kind 
 
     /** The roles of the two replicas. */
     public enum Kind {
-        /** {@code add} becomes a voter, by promotion if it is a non-voter. {@code remove} leaves. */
+        /**
+         * {@code add} becomes a voter, by promotion if it is a non-voter. {@code remove} leaves.
+         */
         VOTER,
         /** The same, but the voter {@code remove} stays as a non-voter. */
         DEMOTION,

@@ -2,7 +2,6 @@ package io.biplane.kvserver.allocator;
 
 import io.biplane.base.id.NodeId;
 import io.biplane.kv.address.Locality;
-import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kvserver.change.NodeState;
 
 import java.util.Collections;
@@ -36,5 +35,4 @@ public record StorePool(SortedMap<NodeId, StoreDescriptor> stores, List<NodeId> 
                         false,
                         OptionalInt.empty());
     }
-
 }

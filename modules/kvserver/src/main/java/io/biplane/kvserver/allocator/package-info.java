@@ -7,7 +7,8 @@
  * {@link io.biplane.kvserver.allocator.StorePool}, one node's view of all stores.
  *
  * <p>Invariant: each move that is not a repair lowers the first of these that it changes: unmet
- * voter constraints, unmet constraints, locality tiers shared by voters and by all replicas, the spread of replica counts. So moves come to an end.
+ * voter constraints, unmet constraints, locality tiers shared by voters and by all replicas, the
+ * spread of replica counts. So moves come to an end.
  *
  * <p>Left out: load, disk space and several stores on a node.
  *

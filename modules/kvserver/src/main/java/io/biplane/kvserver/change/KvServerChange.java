@@ -150,8 +150,8 @@ public sealed interface KvServerChange extends StateChange {
         }
 
         /**
-         * {@code n1,n2,n3}, a learner with {@code L} behind it, a non-voter with {@code N}, incoming and outgoing voters with
-         * {@code +} and {@code -}.
+         * {@code n1,n2,n3}, a learner with {@code L} behind it, a non-voter with {@code N},
+         * incoming and outgoing voters with {@code +} and {@code -}.
          */
         private String text() {
             StringBuilder text = new StringBuilder();

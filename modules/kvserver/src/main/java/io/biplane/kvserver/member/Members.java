@@ -87,8 +87,8 @@ public final class Members {
     }
 
     /**
-     * The joint step that makes the learner or non-voter on {@code incoming} a voter and lets the voter on
-     * {@code outgoing} go.
+     * The joint step that makes the learner or non-voter on {@code incoming} a voter and lets the
+     * voter on {@code outgoing} go.
      */
     public static RangeDescriptor joint(
             RangeDescriptor descriptor, NodeId incoming, NodeId outgoing) {
@@ -102,7 +102,10 @@ public final class Members {
     }
 
     private static RangeDescriptor joint(
-            RangeDescriptor descriptor, NodeId incoming, NodeId outgoing, ReplicaDescriptor.Type leaving) {
+            RangeDescriptor descriptor,
+            NodeId incoming,
+            NodeId outgoing,
+            ReplicaDescriptor.Type leaving) {
         List<ReplicaDescriptor> replicas = new ArrayList<>();
         for (ReplicaDescriptor replica : descriptor.replicas()) {
             if (replica.node().equals(incoming)) {
@@ -141,16 +144,19 @@ public final class Members {
         return next(descriptor, replicas, descriptor.nextReplicaId());
     }
 
-    /** Behind the joint step: incoming replicas are voters, outgoing ones learners or non-voters. */
+    /**
+     * Behind the joint step: incoming replicas are voters, outgoing ones learners or non-voters.
+     */
     public static RangeDescriptor left(RangeDescriptor descriptor) {
         List<ReplicaDescriptor> replicas = new ArrayList<>();
         for (ReplicaDescriptor replica : descriptor.replicas()) {
-            replicas.add(switch (replica.type()) {
-                case VOTER_INCOMING -> retyped(replica, ReplicaDescriptor.Type.VOTER);
-                case VOTER_OUTGOING -> retyped(replica, ReplicaDescriptor.Type.LEARNER);
-                case VOTER_DEMOTING -> retyped(replica, ReplicaDescriptor.Type.NON_VOTER);
-                case VOTER, LEARNER, NON_VOTER -> replica;
-            });
+            replicas.add(
+                    switch (replica.type()) {
+                        case VOTER_INCOMING -> retyped(replica, ReplicaDescriptor.Type.VOTER);
+                        case VOTER_OUTGOING -> retyped(replica, ReplicaDescriptor.Type.LEARNER);
+                        case VOTER_DEMOTING -> retyped(replica, ReplicaDescriptor.Type.NON_VOTER);
+                        case VOTER, LEARNER, NON_VOTER -> replica;
+                    });
         }
         return next(descriptor, replicas, descriptor.nextReplicaId());
     }
@@ -177,7 +183,8 @@ public final class Members {
             }
             steps.add(
                     switch (replica.type()) {
-                        case LEARNER, NON_VOTER, VOTER_OUTGOING, VOTER_DEMOTING -> MembershipChange.addLearner(id);
+                        case LEARNER, NON_VOTER, VOTER_OUTGOING, VOTER_DEMOTING ->
+                            MembershipChange.addLearner(id);
                         case VOTER, VOTER_INCOMING -> MembershipChange.addVoter(id);
                     });
         }

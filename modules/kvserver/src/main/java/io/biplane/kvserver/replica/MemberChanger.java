@@ -1,10 +1,11 @@
 package io.biplane.kvserver.replica;
 
-import io.biplane.kvserver.allocator.ReplicaChange;
 import io.biplane.base.id.NodeId;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
+import io.biplane.kvserver.allocator.ReplicaChange;
 import io.biplane.kvserver.apply.ApplyOutcome;
+import io.biplane.kvserver.change.NonVoterMeasurement;
 import io.biplane.kvserver.member.Members;
 import io.biplane.kvserver.member.ReplicationLag;
 import io.biplane.kvserver.proposal.Proposals;
@@ -210,8 +211,7 @@ final class MemberChanger {
             end(false, "the lease has moved, and with it the change");
         } else {
             if (isLearnerLost()) {
-                change =
-                        Optional.of(ReplicaChange.FINISH);
+                change = Optional.of(ReplicaChange.FINISH);
             }
             advance();
         }
@@ -273,8 +273,7 @@ final class MemberChanger {
         }
     }
 
-    private void advanceLearner(
-            RangeDescriptor now, ReplicaChange wanted, NodeId incoming) {
+    private void advanceLearner(RangeDescriptor now, ReplicaChange wanted, NodeId incoming) {
         Optional<ReplicaDescriptor> learner = Members.on(now, incoming);
         if (learner.isEmpty()) {
             propose(Members.withLearner(now, incoming));
@@ -289,9 +288,10 @@ final class MemberChanger {
         if (wanted.kind() == ReplicaChange.Kind.NON_VOTER) {
             propose(Members.withNonVoter(now, incoming));
         } else if (outgoing.isPresent()) {
-            propose(wanted.kind() == ReplicaChange.Kind.DEMOTION
-                    ? Members.jointDemoting(now, incoming, outgoing.get())
-                    : Members.joint(now, incoming, outgoing.get()));
+            propose(
+                    wanted.kind() == ReplicaChange.Kind.DEMOTION
+                            ? Members.jointDemoting(now, incoming, outgoing.get())
+                            : Members.joint(now, incoming, outgoing.get()));
         } else if (probe.hasQuorumOf(Members.promoted(now, incoming))) {
             propose(Members.promoted(now, incoming));
         }
@@ -299,12 +299,12 @@ final class MemberChanger {
 
     /** A voter is not demoted by an order to add a non-voter, which is outdated then. */
     private static boolean hasRole(RangeDescriptor now, NodeId node, ReplicaChange.Kind kind) {
-        return isVoter(now, node) || (kind == ReplicaChange.Kind.NON_VOTER && now.hasNonVoterOn(node));
+        return isVoter(now, node)
+                || (kind == ReplicaChange.Kind.NON_VOTER && now.hasNonVoterOn(node));
     }
 
     /** A learner that has been a voter, or that some earlier change has left behind. */
-    private static Optional<NodeId> strayLearner(
-            RangeDescriptor now, ReplicaChange wanted) {
+    private static Optional<NodeId> strayLearner(RangeDescriptor now, ReplicaChange wanted) {
         return now.replicas().stream()
                 .filter(replica -> replica.type() == ReplicaDescriptor.Type.LEARNER)
                 .map(ReplicaDescriptor::node)
@@ -344,7 +344,7 @@ final class MemberChanger {
             onObstacle(obstacle.get());
         } else {
             isProposing = true;
-            host.propose(next, new StepWaiter());
+            host.propose(next, new StepWaiter(NonVoterMeasurement.between(present, next)));
         }
     }
 
@@ -395,9 +395,16 @@ final class MemberChanger {
     }
 
     private final class StepWaiter implements Proposals.Waiter {
+        private final List<NonVoterMeasurement> measurements;
+
+        StepWaiter(List<NonVoterMeasurement> measurements) {
+            this.measurements = measurements;
+        }
+
         @Override
         public void onEffect(long index) {
             isProposing = false;
+            measurements.forEach(context.services()::measured);
         }
 
         @Override

@@ -1,6 +1,5 @@
 package io.biplane.kvserver.replica;
 
-import io.biplane.kvserver.allocator.ReplicaChange;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.ChildFailed;
@@ -19,6 +18,7 @@ import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.api.AdmissionSlot;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchRequest;
+import io.biplane.kvserver.allocator.ReplicaChange;
 import io.biplane.kvserver.command.ReplicatedCommand;
 import io.biplane.kvserver.log.DiskFailure;
 import io.biplane.kvserver.log.LogActor;
@@ -31,7 +31,6 @@ import io.biplane.raft.message.RaftMessage;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * One replica of a range: the actor around the Raft core, with its log actor as child {@code log}.
@@ -98,8 +97,7 @@ public final class Replica extends AbstractBehavior<Replica.Command> {
      * with {@code ReplicasChanged}.
      */
     @TraceName("replica.change-replicas")
-    public record ChangeReplicas(ReplicaChange change)
-            implements Command {}
+    public record ChangeReplicas(ReplicaChange change) implements Command {}
 
     /**
      * Ask the other members whether this replica still belongs to the range. One that was away, and

@@ -101,7 +101,8 @@ public record SpanConfigs(
      * is the middle border, so that both halves go on splitting side by side.
      */
     public Optional<Key> nextSplit(Span span) {
-        List<Key> borders = within(span).keySet().stream().filter(this::isBorder).toList();
+        List<Key> borders =
+                within(span).keySet().stream().filter(this::isBorder).toList();
         return borders.stream().anyMatch(key -> at(key).numVoters().isPresent())
                 ? Optional.of(borders.get(borders.size() / 2))
                 : borders.stream().findFirst();

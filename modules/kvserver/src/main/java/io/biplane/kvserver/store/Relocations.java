@@ -159,9 +159,7 @@ final class Relocations implements StoreQueue {
         switch (step) {
             case Change change -> {
                 changing.add(range);
-                replicas.tell(
-                        range,
-                        new Replica.ChangeReplicas(change.change()));
+                replicas.tell(range, new Replica.ChangeReplicas(change.change()));
             }
             case Transfer transfer -> {
                 replicas.tell(range, new Replica.TransferLease(transfer.to()));
@@ -205,13 +203,17 @@ final class Relocations implements StoreQueue {
             return noVoter(range, move.from());
         }
         // A voter and a non-voter exchange their roles.
-        ReplicaChange.Kind kind = range.isOn(move.to()) ? ReplicaChange.Kind.DEMOTION : ReplicaChange.Kind.VOTER;
+        ReplicaChange.Kind kind =
+                range.isOn(move.to()) ? ReplicaChange.Kind.DEMOTION : ReplicaChange.Kind.VOTER;
         return refusal(pool.store(move.to()))
-                .orElseGet(() -> new Change(new ReplicaChange(Optional.of(move.to()), Optional.of(move.from()), kind)));
+                .orElseGet(() -> new Change(
+                        new ReplicaChange(Optional.of(move.to()), Optional.of(move.from()), kind)));
     }
 
     private static Step noVoter(RangeDescriptor range, NodeId node) {
-        return rejected(range.id() + (range.isOn(node) ? " has only a non-voting replica on " : " has no replica on ") + node);
+        return rejected(range.id()
+                + (range.isOn(node) ? " has only a non-voting replica on " : " has no replica on ")
+                + node);
     }
 
     private Step relocateLease(NodeId to, StorePool pool) {

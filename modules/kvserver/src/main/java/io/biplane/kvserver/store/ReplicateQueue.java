@@ -1,6 +1,5 @@
 package io.biplane.kvserver.store;
 
-import java.util.function.Supplier;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.kv.api.RangeDescriptor;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * Changes the replicas of the ranges whose lease and leadership are here, one range at a time. The
@@ -152,14 +152,20 @@ final class ReplicateQueue implements StoreQueue {
 
     /** Whether a split has just left a range with one zone, which sets {@code num_voters}. */
     private boolean isSplitOff(Hosted before, ReplicaStatus status) {
-        return !before.descriptor().map(RangeDescriptor::span).equals(status.descriptor().map(RangeDescriptor::span))
-                && status.descriptor().filter(range -> isPlacedInParallel(range, allocation::pool)).isPresent();
+        return !before.descriptor()
+                        .map(RangeDescriptor::span)
+                        .equals(status.descriptor().map(RangeDescriptor::span))
+                && status.descriptor()
+                        .filter(range -> isPlacedInParallel(range, allocation::pool))
+                        .isPresent();
     }
 
     private boolean isPlacedInParallel(RangeDescriptor range, Supplier<StorePool> pool) {
-        return allocation.configs()
+        return allocation
+                .configs()
                 .filter(configs -> configs.of(range).numVoters().isPresent()
-                        && !new Allocator(pool.get(), range, configs.of(range)).hasReplicaToReplace())
+                        && !new Allocator(pool.get(), range, configs.of(range))
+                                .hasReplicaToReplace())
                 .isPresent();
     }
 
@@ -199,7 +205,9 @@ final class ReplicateQueue implements StoreQueue {
     }
 
     private boolean mustWait(RangeId range) {
-        return pausedUntilNanos.containsKey(range) || reserved.contains(range) || placing.contains(range);
+        return pausedUntilNanos.containsKey(range)
+                || reserved.contains(range)
+                || placing.contains(range);
     }
 
     /**
@@ -235,7 +243,9 @@ final class ReplicateQueue implements StoreQueue {
         List<Repair> repairs = new ArrayList<>();
         for (RangeId range : inTurn) {
             Optional<RangeDescriptor> served = replicas.byRange().get(range).served();
-            if (served.isEmpty() || mustWait(range) || isPlacedInParallel(served.get(), () -> pool)) {
+            if (served.isEmpty()
+                    || mustWait(range)
+                    || isPlacedInParallel(served.get(), () -> pool)) {
                 continue;
             }
             Optional<ReplicaChange> repair = repair(served.get(), pool);
@@ -257,7 +267,8 @@ final class ReplicateQueue implements StoreQueue {
         if (isChanging(range.id()) || placing.size() >= PLACING_MAX) {
             return; // the end of a change brings the next look
         }
-        Optional<ReplicaChange> repair = mustWait(range.id()) ? Optional.empty() : repair(range, pool);
+        Optional<ReplicaChange> repair =
+                mustWait(range.id()) ? Optional.empty() : repair(range, pool);
         if (repair.isPresent()) {
             placing.add(range.id());
             send(range.id(), repair.get());
@@ -306,9 +317,6 @@ final class ReplicateQueue implements StoreQueue {
         change.add()
                 .ifPresent(node ->
                         tried.computeIfAbsent(range, first -> new ArrayList<>()).add(node));
-        replicas.byRange()
-                .get(range)
-                .ref()
-                .tell(new Replica.ChangeReplicas(change));
+        replicas.byRange().get(range).ref().tell(new Replica.ChangeReplicas(change));
     }
 }

@@ -1,6 +1,5 @@
 package io.biplane.kvserver.store;
 
-import io.biplane.kvserver.allocator.ReplicaChange;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.ChildFailed;
@@ -22,6 +21,7 @@ import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.clock.ClockDoor;
 import io.biplane.kv.config.ClosedTimestampSettings;
 import io.biplane.kv.route.KvClient;
+import io.biplane.kvserver.allocator.ReplicaChange;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.kvserver.closed.ClosedUpdate;
 import io.biplane.kvserver.evaluate.ProtectionLookup;
@@ -589,7 +589,9 @@ public final class Store extends AbstractBehavior<Store.Command> {
     }
 
     private Behavior<Command> onChangeReplicas(ChangeReplicas order) {
-        replicas.tell(order.range(), new Replica.ChangeReplicas(new ReplicaChange(order.add(), order.remove())));
+        replicas.tell(
+                order.range(),
+                new Replica.ChangeReplicas(new ReplicaChange(order.add(), order.remove())));
         return this;
     }
 

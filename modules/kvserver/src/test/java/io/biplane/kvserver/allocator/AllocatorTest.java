@@ -143,13 +143,13 @@ class AllocatorTest {
     @CsvSource(delimiter = '|', textBlock = """
             # start       | dead  | n | voters | voter constraints            | end           | changes
             1 4 7         |       | 5 | 3      | [+region=a]                  | 1 2 3 4N 7N   | 2
-            1 2 3         |       | 5 | 3      | [+region=b]                  | 3N 4 5 6 7N   | 4
-            1 2 3 4N 7N   |       | 5 | 3      | [+region=b]                  | 1N 4 5 6 7N   | 3
+            1 2 3         |       | 5 | 3      | [+region=b]                  | 1N 4 5 6 7N   | 4
+            1 2 3 4N 7N   |       | 5 | 3      | [+region=b]                  | 3N 4 5 6 7N   | 3
             1 2 7 4N 5N   |       | 5 | 3      | [+region=a]                  | 1 2 3 5N 7N   | 2
             1 4 7         |       | 5 | 5      | {+region=a: 2}               | 1 2 4 5 7     | 2
             1 2 3 4N 7N   |       | 5 | 5      | {+region=a: 2}               | 1 3 4 5 7     | 3
-            1 2 3 4N 7N   |       | 5 | 5      | {+region=a: 2, +region=c: 2} | 1 3 4 7 8     | 3
-            1 2 4 5 7     |       | 5 | 3      | [+region=a]                  | 1 2 3 4N 7N   | 4
+            1 2 3 4N 7N   |       | 5 | 5      | {+region=a: 2, +region=c: 2} | 1 3 4 7 8     | 4
+            1 2 4 5 7     |       | 5 | 3      | [+region=a]                  | 1 2 3 5N 7N   | 4
             1 2 3 4N 7N   |       | 3 | 3      | []                           | 1 4 7         | 4
             1 2 3 4N 7N   | 7     | 5 | 3      | [+region=a]                  | 1 2 3 4N 8N   | 1
             1 2 3 4N 7N   | 3     | 5 | 3      | [+region=a]                  | 1 2 3 4N 7N   | 0
@@ -157,7 +157,13 @@ class AllocatorTest {
             1 2 3 4N 7N   | 7 8 9 | 5 | 3      | [+region=a]                  | 1 2 3 4N 5N   | 1
             """)
     void repairs_alone_give_voters_and_non_voters_their_places(
-            String start, String dead, int replicas, int voters, String constraints, String end, int changes) {
+            String start,
+            String dead,
+            int replicas,
+            int voters,
+            String constraints,
+            String end,
+            int changes) {
         StorePool pool = pool(9, numbers(dead), node -> 10);
         SpanConfig config = config(replicas, "{+region=a: 1, +region=b: 1, +region=c: 1}", "[]")
                 .with(ZoneConfig.EMPTY
@@ -171,17 +177,29 @@ class AllocatorTest {
         for (; made < 20; made++) {
             List<ReplicaDescriptor> members = votes.keySet().stream()
                     .map(n -> new ReplicaDescriptor(
-                            new NodeId(n), n, votes.get(n) ? ReplicaDescriptor.Type.VOTER : ReplicaDescriptor.Type.NON_VOTER))
+                            new NodeId(n),
+                            n,
+                            votes.get(n)
+                                    ? ReplicaDescriptor.Type.VOTER
+                                    : ReplicaDescriptor.Type.NON_VOTER))
                     .toList();
-            RangeDescriptor range = new RangeDescriptor(new RangeId(1), Keyspace.ALL, 1, members, 10);
-            Optional<ReplicaChange> change = new Allocator(pool, range, config).repair(new NodeId(1), List.of());
+            RangeDescriptor range =
+                    new RangeDescriptor(new RangeId(1), Keyspace.ALL, 1, members, 10);
+            Optional<ReplicaChange> change =
+                    new Allocator(pool, range, config).repair(new NodeId(1), List.of());
             if (change.isEmpty()) {
                 break;
             }
             ReplicaChange.Kind kind = change.get().kind();
-            change.get().add().ifPresent(node -> votes.put(node.value(), kind != ReplicaChange.Kind.NON_VOTER));
-            change.get().remove().ifPresent(node ->
-                    votes.compute(node.value(), (_, _) -> kind == ReplicaChange.Kind.DEMOTION ? false : null));
+            change.get()
+                    .add()
+                    .ifPresent(
+                            node -> votes.put(node.value(), kind != ReplicaChange.Kind.NON_VOTER));
+            change.get()
+                    .remove()
+                    .ifPresent(node -> votes.compute(
+                            node.value(),
+                            (_, _) -> kind == ReplicaChange.Kind.DEMOTION ? false : null));
         }
         assertThat(votes.keySet().stream().map(n -> n + (votes.get(n) ? "" : "N")))
                 .containsExactly(end.split(" "));

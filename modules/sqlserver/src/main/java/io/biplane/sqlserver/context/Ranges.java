@@ -107,7 +107,8 @@ public final class Ranges implements RangePort {
                 .map(replica -> new Replica(
                         replica.node().value(),
                         nodes.locality(replica.node()).toString(),
-                        replica.isVoter(), replica.isNonVoter()))
+                        replica.isVoter(),
+                        replica.isNonVoter()))
                 .sorted(Comparator.comparingLong(Replica::node))
                 .toList();
         return new Range(range.id().value(), range.span(), replicas, range.splitEnforcedUntil());

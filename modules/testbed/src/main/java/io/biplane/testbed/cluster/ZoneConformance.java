@@ -1,6 +1,5 @@
 package io.biplane.testbed.cluster;
 
-import java.util.function.Predicate;
 import io.biplane.base.id.NodeId;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
@@ -13,6 +12,7 @@ import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -59,31 +59,47 @@ public final class ZoneConformance {
         SpanConfig config = configs.of(range);
         // During a move, the replicas that will stay.
         List<NodeId> voters = nodes(range, replica -> replica.type().votesInNew());
-        List<NodeId> nonVoters = nodes(range, replica ->
-                replica.isNonVoter() || replica.type() == ReplicaDescriptor.Type.VOTER_DEMOTING);
+        List<NodeId> nonVoters = nodes(
+                range,
+                replica -> replica.isNonVoter()
+                        || replica.type() == ReplicaDescriptor.Type.VOTER_DEMOTING);
         List<NodeId> all = Stream.concat(voters.stream(), nonVoters.stream()).toList();
         List<NodeId> free = live.stream().filter(node -> !all.contains(node)).toList();
-        List<NodeId> notVoting = live.stream().filter(node -> !voters.contains(node)).toList();
+        List<NodeId> notVoting =
+                live.stream().filter(node -> !voters.contains(node)).toList();
         boolean allVote = config.numVoters().isEmpty();
-        return wrongCount(voters, config.voters(), suitable(suitable(notVoting, config.constraints()), config.voterConstraints()))
-                .map(count -> "has " + count + " voters, and " + (allVote ? "num_replicas" : "num_voters") + " is " + config.voters())
-                .or(() -> wrongCount(nonVoters, config.nonVoters(), suitable(free, config.constraints()))
-                        .map(count -> "has " + count + " non-voters, and its zone asks for " + config.nonVoters()))
+        return wrongCount(
+                        voters,
+                        config.voters(),
+                        suitable(
+                                suitable(notVoting, config.constraints()),
+                                config.voterConstraints()))
+                .map(count -> "has " + count + " voters, and "
+                        + (allVote ? "num_replicas" : "num_voters") + " is " + config.voters())
+                .or(() -> wrongCount(
+                                nonVoters, config.nonVoters(), suitable(free, config.constraints()))
+                        .map(count -> "has " + count + " non-voters, and its zone asks for "
+                                + config.nonVoters()))
                 .or(() -> unmetConstraint(config.voterConstraints(), voters, notVoting, "voters"))
-                .or(() -> unmetConstraint(config.constraints(), all, free, allVote ? "voters" : "replicas"))
+                .or(() -> unmetConstraint(
+                        config.constraints(), all, free, allVote ? "voters" : "replicas"))
                 .or(() -> allVote ? Optional.empty() : crowdedRegion(config, voters, notVoting))
                 .or(() -> cluster.leaseholder(range.id())
                         .flatMap(holder -> misplacedLease(config, voters, holder)));
     }
 
     private static List<NodeId> nodes(RangeDescriptor range, Predicate<ReplicaDescriptor> which) {
-        return range.replicas().stream().filter(which).map(ReplicaDescriptor::node).toList();
+        return range.replicas().stream()
+                .filter(which)
+                .map(ReplicaDescriptor::node)
+                .toList();
     }
 
     private List<NodeId> suitable(List<NodeId> nodes, List<Conjunction> constraints) {
         return nodes.stream()
                 .filter(node -> constraints.isEmpty()
-                        || constraints.stream().anyMatch(conjunction -> satisfies(node, conjunction)))
+                        || constraints.stream()
+                                .anyMatch(conjunction -> satisfies(node, conjunction)))
                 .toList();
     }
 
@@ -97,7 +113,8 @@ public final class ZoneConformance {
     private Optional<String> unmetConstraint(
             List<Conjunction> constraints, List<NodeId> replicas, List<NodeId> free, String role) {
         // With too few nodes the range has fewer replicas than the constraints count.
-        if (replicas.size() < constraints.stream().mapToLong(Conjunction::replicas).sum()
+        if (replicas.size()
+                        < constraints.stream().mapToLong(Conjunction::replicas).sum()
                 && replicas.stream().allMatch(node -> isNeeded(node, constraints, replicas))) {
             return Optional.empty();
         }
@@ -118,9 +135,11 @@ public final class ZoneConformance {
      * A region with a majority of the voters, one of which the constraints would let go to a region
      * with at least two fewer. The range would not survive the loss of that region.
      */
-    private Optional<String> crowdedRegion(SpanConfig config, List<NodeId> voters, List<NodeId> notVoting) {
+    private Optional<String> crowdedRegion(
+            SpanConfig config, List<NodeId> voters, List<NodeId> notVoting) {
         List<NodeId> targets = suitable(notVoting, config.constraints());
-        boolean areBound = config.voterConstraints().stream().anyMatch(each -> each.replicas() == Conjunction.ALL);
+        boolean areBound = config.voterConstraints().stream()
+                .anyMatch(each -> each.replicas() == Conjunction.ALL);
         if (areBound || !live.containsAll(voters)) {
             return Optional.empty();
         }
@@ -128,14 +147,18 @@ public final class ZoneConformance {
                 .filter(voter -> 2 * beside(voter, voters) > voters.size())
                 .filter(voter -> !isNeeded(voter, config.voterConstraints(), voters)
                         && !isNeeded(voter, config.constraints(), voters))
-                .filter(voter -> targets.stream().anyMatch(to -> beside(to, voters) + 2 <= beside(voter, voters)))
+                .filter(voter -> targets.stream()
+                        .anyMatch(to -> beside(to, voters) + 2 <= beside(voter, voters)))
                 .findFirst()
-                .map(voter -> "has " + beside(voter, voters) + " of its " + voters.size() + " voters in " + region(voter));
+                .map(voter -> "has " + beside(voter, voters) + " of its " + voters.size()
+                        + " voters in " + region(voter));
     }
 
     /** How many of the nodes are in the region of {@code node}. */
     private long beside(NodeId node, List<NodeId> nodes) {
-        return nodes.stream().filter(other -> region(other).equals(region(node))).count();
+        return nodes.stream()
+                .filter(other -> region(other).equals(region(node)))
+                .count();
     }
 
     private String region(NodeId node) {

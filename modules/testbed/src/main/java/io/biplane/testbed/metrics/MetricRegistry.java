@@ -8,6 +8,7 @@ import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kvserver.change.AdmissionMeasurement;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.kvserver.change.LeaseMeasurement;
+import io.biplane.kvserver.change.NonVoterMeasurement;
 import io.biplane.kvserver.store.RaftEnvelope;
 import io.biplane.sqlserver.change.ReplicationMeasurement;
 import io.biplane.sqlserver.change.ServerMeasurement;
@@ -128,6 +129,8 @@ public final class MetricRegistry {
             server(host, SYSTEM).ifPresent(server -> server.onReplication(stream));
         } else if (measurement instanceof LeaseMeasurement.Campaigned && cluster.has(host)) {
             process(host).store().onCampaign();
+        } else if (measurement instanceof NonVoterMeasurement step && cluster.has(host)) {
+            process(host).store().onNonVoter(step);
         } else if (measurement instanceof AdmissionMeasurement admission && cluster.has(host)) {
             process(host).store().onAdmission(admission);
         }

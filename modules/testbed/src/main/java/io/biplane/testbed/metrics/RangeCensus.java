@@ -69,6 +69,8 @@ public final class RangeCensus {
     }
 
     boolean isUnderreplicated(RangeDescriptor range) {
-        return !voters(range).allMatch(live::contains);
+        return range.replicas().stream()
+                .anyMatch(replica -> (replica.isVoter() || replica.isNonVoter())
+                        && !live.contains(replica.node()));
     }
 }

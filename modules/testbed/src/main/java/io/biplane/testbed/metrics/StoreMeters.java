@@ -3,6 +3,7 @@ package io.biplane.testbed.metrics;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kvserver.change.AdmissionMeasurement;
 import io.biplane.kvserver.change.KvServerChange;
+import io.biplane.kvserver.change.NonVoterMeasurement;
 import io.biplane.kvserver.command.Outgoing;
 import io.biplane.kvserver.store.RaftEnvelope;
 import io.biplane.raft.message.RaftMessage;
@@ -61,6 +62,17 @@ final class StoreMeters {
             meters.add(Metric.KV_TENANT_RATE_LIMIT_READ_BATCHES_ADMITTED, 1);
             meters.add(Metric.KV_TENANT_RATE_LIMIT_READ_REQUESTS_ADMITTED, passed.requests());
         }
+    }
+
+    void onNonVoter(NonVoterMeasurement step) {
+        meters.add(
+                switch (step) {
+                    case ADDED -> Metric.QUEUE_REPLICATE_ADDNONVOTERREPLICA;
+                    case REMOVED -> Metric.QUEUE_REPLICATE_REMOVENONVOTERREPLICA;
+                    case PROMOTED -> Metric.QUEUE_REPLICATE_NONVOTERPROMOTIONS;
+                    case DEMOTED -> Metric.QUEUE_REPLICATE_VOTERDEMOTIONS;
+                },
+                1);
     }
 
     void onCampaign() {

@@ -24,14 +24,16 @@ const Replicas = ({ range, nodes }) => html`<span class="replicas">${nodes.map((
   const holds = range.leaseholder === name;
   const leads = range.leader === name;
   if (!holds && !range.replicas.includes(name)) return html`<span class="replica absent"></span>`;
-  const words = [holds ? 'leaseholder' : 'replica', leads && 'Raft leader', state === 'down' && 'down'].filter(Boolean).join(', ');
-  return html`<span class="replica ${holds ? 'holder' : ''} ${state === 'down' ? 'down' : ''}" data-node=${name} title=${words}>
+  const votes = !range.non_voters.includes(name);
+  const words = [holds ? 'leaseholder' : votes ? 'replica' : 'non-voting replica', leads && 'Raft leader', state === 'down' && 'down'].filter(Boolean).join(', ');
+  return html`<span class="replica ${holds ? 'holder' : ''} ${votes ? '' : 'non-voter'} ${state === 'down' ? 'down' : ''}" data-node=${name} title=${words}>
     ${short(name)}${leads && html`<i aria-hidden="true">★</i>`}<span class="unseen"> ${words};</span></span>`;
 })}</span>`;
 
 export const Ranges = ({ data: { nodes, ranges } }) => html`
   <${Card} title="Ranges and leases" tools=${html`<p class="legend">
       <span class="replica holder">leaseholder</span><span class="replica">replica</span>
+      ${ranges.some(range => range.non_voters.length > 0) && html`<span class="replica non-voter">non-voting</span>`}
       <span class="replica down">node down</span><span>★ Raft leader</span></p>`}>
     <${Table} id="ranges" rows=${ranges} rowKey=${range => range.id} columns=${[
       ['Range', range => html`<b>${range.id}</b>`],
