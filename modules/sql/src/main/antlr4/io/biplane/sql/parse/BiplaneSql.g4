@@ -28,6 +28,8 @@ statement
     | createExtension
     | renameSchema
     | renameDatabase
+    | alterRegions
+    | showRegions
     | showIndexes
     | showCreateAll
     | showTables
@@ -197,7 +199,7 @@ changeLimit : ORDER BY orderItem (COMMA orderItem)* limitPart? | limitPart ;
 
 createTable
     : CREATE TABLE (IF NOT EXISTS)? tableName
-      LPAREN (tableElement (COMMA tableElement)*)? RPAREN (WITH storageParameters)?
+      LPAREN (tableElement (COMMA tableElement)*)? RPAREN (WITH storageParameters)? locality?
     ;
 
 storageParameters : LPAREN storageParameter (COMMA storageParameter)* RPAREN ;
@@ -283,6 +285,7 @@ alterAction
     | ALTER COLUMN? subject=name columnAction
     | alterPrimaryKey
     | parameterChange
+    | SET locality
     | otherAction
     ;
 
@@ -359,13 +362,43 @@ sequenceOption
 objectWord : COMMENT | ENUM | ENUMS | SCHEMAS | SEQUENCE | SEQUENCES | VIEW ;
 
 databaseStatement
-    : CREATE DATABASE (IF NOT EXISTS)? name WITH? databaseOption*
+    : CREATE DATABASE (IF NOT EXISTS)? name WITH? (regionOption | databaseOption)*
     | DROP DATABASE (IF EXISTS)? name (CASCADE | RESTRICT)?
     | SHOW DATABASES
     | USE name
     ;
 
 databaseOption : name LIMIT? EQ? settingValue ;
+
+// ---- regions ----
+
+regionOption
+    : (PRIMARY | SECONDARY) REGION EQ? regionName
+    | (REGION | REGIONS) EQ? regionName (COMMA regionName)*
+    | survivalGoal
+    ;
+
+alterRegions
+    : ALTER DATABASE database=name
+      ( (SET? PRIMARY | SET SECONDARY) REGION EQ? regionName
+      | (ADD REGION (IF NOT EXISTS)? | DROP REGION (IF EXISTS)?) regionName
+      | DROP SECONDARY REGION (IF EXISTS)?
+      | survivalGoal
+      )
+    ;
+
+showRegions
+    : SHOW REGIONS (FROM (CLUSTER | ALL DATABASES | DATABASE name?))?
+    | SHOW SURVIVAL GOAL FROM DATABASE name?
+    | SHOW CREATE DATABASE name
+    ;
+
+locality
+    : LOCALITY (GLOBAL | REGIONAL BY ROW (AS column=name)? | REGIONAL (BY TABLE)? (IN (PRIMARY REGION | regionName))?)
+    ;
+
+survivalGoal : SURVIVE EQ? (ZONE | REGION) FAILURE ;
+regionName : name | string ;
 
 // ---- ranges ----
 
@@ -827,6 +860,7 @@ columnWord : EXISTS | SUBSTRING | TIMESTAMP | TIMESTAMPTZ | TRIM ;
 plainWord
     : DAY | EXTENSION | HASH | HOUR | INDEXES | INTERVAL | INVERTED | INVISIBLE | KEYS | MINUTE | MONTH | SECOND
     | STORED | UNTIL | VISIBILITY | VISIBLE | YEAR
+    | FAILURE | GLOBAL | GOAL | LOCALITY | REGION | REGIONAL | REGIONS | SECONDARY | SURVIVAL | SURVIVE
     ;
 
 nonReserved
@@ -858,6 +892,8 @@ DAY : 'day' ; HOUR : 'hour' ; INTERVAL : 'interval' ; MINUTE : 'minute' ; MONTH 
 EXTENSION : 'extension' ; HASH : 'hash' ; INDEXES : 'indexes' ; INVERTED : 'inverted' ; INVISIBLE : 'invisible' ; KEYS : 'keys' ;
 STORED : 'stored' ; UNTIL : 'until' ; VISIBILITY : 'visibility' ; VISIBLE : 'visible' ;
 CURRENT_TIME : 'current_time' ; LOCALTIME : 'localtime' ; LOCALTIMESTAMP : 'localtimestamp' ;
+FAILURE : 'failure' ; GLOBAL : 'global' ; GOAL : 'goal' ; LOCALITY : 'locality' ; REGION : 'region' ; REGIONAL : 'regional' ;
+REGIONS : 'regions' ; SECONDARY : 'secondary' ; SURVIVAL : 'survival' ; SURVIVE : 'survive' ;
 
 RELEASE : 'release' ; SAVEPOINT : 'savepoint' ;
 CLOSE : 'close' ; CURSOR : 'cursor' ; DECLARE : 'declare' ; FETCH : 'fetch' ; MOVE : 'move' ;

@@ -135,6 +135,11 @@ public interface ControlPlane {
         return Optional.empty();
     }
 
+    /** @param overridesZones the value of {@code override_multi_region_zone_config} */
+    default RegionPort regions(boolean overridesZones) {
+        return RegionPort.NONE;
+    }
+
     default DroppedData droppedData() {
         return DroppedData.KEPT;
     }

@@ -48,10 +48,14 @@ public interface ZonePort {
     /** The type of a field's values; throws 22023 or 0A000 if it cannot be set. */
     SqlType fieldType(Query.Name field);
 
-    /** Sets fields of a zone. Without assignments, the zone inherits all of them. */
-    Promise<?> configure(ZoneId zone, List<Assignment> assignments);
+    /**
+     * Sets fields of a zone. Without assignments, the zone inherits all of them.
+     *
+     * @param isOverriding whether fields that regions generate may be set
+     */
+    Promise<?> configure(ZoneId zone, List<Assignment> assignments, boolean isOverriding);
 
-    /** Removes a zone, if there is one. */
+    /** Removes what was set by hand in a zone. */
     Promise<?> discard(ZoneId zone);
 
     /** The nearest zone that applies to an object of {@code catalog}, with all its fields. */

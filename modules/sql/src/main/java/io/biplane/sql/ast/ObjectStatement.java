@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
 import java.util.List;
 import java.util.Optional;
 
-/** A statement on sequences, views, enums, schemas or comments, or CREATE TABLE AS. */
+/** A statement on sequences, views, enums, schemas, comments or regions, or CREATE TABLE AS. */
 @NullMarked
 public sealed interface ObjectStatement extends Statement.Schema {
     /** One that changes descriptors. */
@@ -134,6 +134,13 @@ public sealed interface ObjectStatement extends Statement.Schema {
         @Override
         public String tag() {
             return "ALTER DATABASE";
+        }
+    }
+
+    record AlterRegions(Name database, RegionAction action) implements Change {
+        @Override
+        public String tag() {
+            return "ALTER DATABASE " + action.tag();
         }
     }
 

@@ -164,7 +164,8 @@ public sealed interface Statement
             List<ConstraintDefinition> constraints,
             List<IndexDefinition> indexes,
             List<Name> ignored,
-            List<StorageParameter> parameters)
+            List<StorageParameter> parameters,
+            Optional<LocalityClause> locality)
             implements Schema {
         public Optional<ConstraintDefinition.PrimaryKey> primaryKey() {
             return constraints.stream()
@@ -266,7 +267,8 @@ public sealed interface Statement
         }
     }
 
-    record CreateDatabase(boolean isIfNotExists, Name name) implements DatabaseChange {}
+    record CreateDatabase(boolean isIfNotExists, Name name, RegionOptions regions)
+            implements DatabaseChange {}
 
     record DropDatabase(boolean isIfExists, Name name, DropBehavior behavior)
             implements DatabaseChange {}

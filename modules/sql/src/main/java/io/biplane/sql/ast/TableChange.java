@@ -24,7 +24,9 @@ public sealed interface TableChange extends Statement.Schema
     record Alter(boolean isIfExists, TableName table, List<Action> actions) implements TableChange {
         @Override
         public String tag() {
-            return "ALTER TABLE";
+            return actions.getFirst() instanceof SetLocality
+                    ? "ALTER TABLE SET LOCALITY"
+                    : "ALTER TABLE";
         }
     }
 
@@ -118,4 +120,7 @@ public sealed interface TableChange extends Statement.Schema
     record SetParameters(List<StorageParameter> parameters) implements Action {}
 
     record ResetParameters(List<Name> names) implements Action {}
+
+    /** Always the only action of its statement. */
+    record SetLocality(LocalityClause locality) implements Action {}
 }

@@ -50,6 +50,17 @@ public final class CatalogSnapshot {
         return Optional.ofNullable(databasesById.get(id));
     }
 
+    /** Present for a multi-region database. */
+    public Optional<RegionConfig> regions(long databaseId) {
+        return database(databaseId).flatMap(DatabaseDescriptor::regions);
+    }
+
+    /** The enum of the regions of a multi-region database. */
+    public Optional<TableDescriptor> regionType(long databaseId) {
+        return regions(databaseId)
+                .flatMap(_ -> table(databaseId, Securable.SCHEMA, RegionConfig.TYPE_NAME));
+    }
+
     /** Ordered by name. */
     public Collection<DatabaseDescriptor> databases() {
         return Collections.unmodifiableCollection(databasesByName.values());

@@ -34,7 +34,8 @@ public final class DescriptorCodec {
     private enum OfDatabase {
         NAME,
         ACCESS,
-        COMMENTS
+        COMMENTS,
+        REGIONS
     }
 
     private DescriptorCodec() {}
@@ -68,6 +69,10 @@ public final class DescriptorCodec {
                         !database.comments().equals(Comments.NONE),
                         OfDatabase.COMMENTS,
                         database.comments()::write)
+                .putIf(
+                        database.regions().isPresent(),
+                        OfDatabase.REGIONS,
+                        to -> database.regions().orElseThrow().write(to))
                 .write(out);
         return out.toBytes();
     }
@@ -106,7 +111,8 @@ public final class DescriptorCodec {
                     version(bytes),
                     fields.optional(OfDatabase.ACCESS, AclCodec::access)
                             .orElse(DatabaseAccess.OF_ROOT),
-                    fields.optional(OfDatabase.COMMENTS, Comments::read).orElse(Comments.NONE));
+                    fields.optional(OfDatabase.COMMENTS, Comments::read).orElse(Comments.NONE),
+                    fields.optional(OfDatabase.REGIONS, RegionConfig::read));
         });
     }
 

@@ -61,7 +61,8 @@ final class PositionalDescriptors {
                         in.text(),
                         version,
                         AclCodec.access(in),
-                        in.atEnd() ? Comments.NONE : Comments.read(in))
+                        in.atEnd() ? Comments.NONE : Comments.read(in),
+                        Optional.empty())
                 : new DatabaseDescriptor(
                         id, new String(in.raw(in.remaining()), StandardCharsets.UTF_8));
     }

@@ -50,7 +50,8 @@ public record TableDescriptor(
         Constraints constraints,
         ObjectInfo info,
         SortedMap<String, String> parameters,
-        Optional<PendingChange> change) {
+        Optional<PendingChange> change,
+        TableLocality locality) {
     /** The {@link #databaseId} of a system table whose rows do not depend on a database. */
     public static final long NO_DATABASE = 0;
 
@@ -89,7 +90,8 @@ public record TableDescriptor(
                 Constraints.NONE,
                 ObjectInfo.NONE,
                 new TreeMap<>(),
-                Optional.empty());
+                Optional.empty(),
+                TableLocality.DEFAULT);
     }
 
     /** A table of {@code defaultdb} without secondary indexes. */
@@ -313,6 +315,7 @@ public record TableDescriptor(
         private ObjectInfo info;
         private SortedMap<String, String> parameters;
         private Optional<PendingChange> change;
+        private TableLocality locality;
 
         private Builder(TableDescriptor table) {
             id = table.id;
@@ -332,6 +335,7 @@ public record TableDescriptor(
             info = table.info;
             parameters = table.parameters;
             change = table.change;
+            locality = table.locality;
         }
 
         public Builder id(long value) {
@@ -423,6 +427,11 @@ public record TableDescriptor(
             return this;
         }
 
+        public Builder locality(TableLocality value) {
+            locality = value;
+            return this;
+        }
+
         public TableDescriptor build() {
             return new TableDescriptor(
                     id,
@@ -441,7 +450,8 @@ public record TableDescriptor(
                     constraints,
                     info,
                     parameters,
-                    change);
+                    change,
+                    locality);
         }
     }
 }

@@ -40,7 +40,10 @@ public final class TableFields {
         ACL,
         CONSTRAINTS,
         INFO,
-        PARAMETERS
+        PARAMETERS,
+        GLOBAL,
+        HOME_REGION,
+        REGION_COLUMN
     }
 
     private enum OfColumn {
@@ -75,7 +78,7 @@ public final class TableFields {
 
     /** All but the id and the version. Fails with 54000 if a name or expression is too long. */
     public static void write(ByteWriter out, TableDescriptor table) {
-        new TaggedFields<OfTable>()
+        fields(table.locality())
                 .putIf(
                         table.change().isPresent(),
                         OfTable.CHANGE,
@@ -154,7 +157,30 @@ public final class TableFields {
                         .orElse(ObjectInfo.NONE),
                 fields.optional(OfTable.PARAMETERS, TableFields::parameters)
                         .orElseGet(TreeMap::new),
-                fields.optional(OfTable.CHANGE, PendingChange::decode));
+                fields.optional(OfTable.CHANGE, PendingChange::decode),
+                locality(fields));
+    }
+
+    private static TaggedFields<OfTable> fields(TableLocality locality) {
+        TaggedFields<OfTable> fields = new TaggedFields<>();
+        switch (locality) {
+            case TableLocality.Global _ -> fields.flag(OfTable.GLOBAL, true);
+            case TableLocality.ByTable table -> put(fields, OfTable.HOME_REGION, table.region());
+            case TableLocality.ByRow row ->
+                fields.put(
+                        OfTable.REGION_COLUMN, to -> to.varint(row.columnId()).bool(row.isNamed()));
+        }
+        return fields;
+    }
+
+    private static TableLocality locality(TaggedFields<OfTable> fields) {
+        return fields.has(OfTable.GLOBAL)
+                ? new TableLocality.Global()
+                : fields.<TableLocality>optional(
+                                OfTable.REGION_COLUMN,
+                                in -> new TableLocality.ByRow(in.varint32(), in.bool()))
+                        .orElseGet(() -> new TableLocality.ByTable(
+                                fields.optional(OfTable.HOME_REGION, ByteReader::text)));
     }
 
     /** Whether the table that {@code in} is at has a pending change. */

@@ -29,6 +29,7 @@ public final class CatalogCache {
     private final CatalogStore store;
     private final BooleanSupplier isLeased;
     private Optional<CatalogSnapshot> snapshot = Optional.empty();
+    private CatalogSnapshot lastLoaded = CatalogSnapshot.INITIAL;
     private long invalidationCount;
 
     /** @param isLeased whether the server would have heard of a schema change that is done */
@@ -51,6 +52,11 @@ public final class CatalogCache {
     /** The copy, if there is one now. */
     public Optional<CatalogSnapshot> cached() {
         return snapshot;
+    }
+
+    /** What the latest load has found, also after an invalidation. */
+    public CatalogSnapshot lastLoaded() {
+        return lastLoaded;
     }
 
     /** The copy, if statements may be planned by it. */
@@ -88,6 +94,9 @@ public final class CatalogCache {
         Promise<CatalogSnapshot> load = store.load(transaction);
         load.onComplete(outcome -> {
             transaction.rollback();
+            if (outcome instanceof Promise.Success<CatalogSnapshot> loaded) {
+                lastLoaded = loaded.value();
+            }
             if (outcome instanceof Promise.Success<CatalogSnapshot> success
                     && invalidationCount == startedAt
                     && !snapshot.filter(success.value()::isSame).isPresent()) {

@@ -7,6 +7,8 @@ import io.biplane.sql.ast.Query.TableName;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.SequenceNames;
 import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.exec.KvTransaction;
 
@@ -35,9 +37,22 @@ record CatalogEdit(
                 .map(catalog -> new CatalogEdit(store, transaction, session, catalog, made));
     }
 
-    /** The object that {@code name} means; empty only with IF EXISTS. */
+    /**
+     * The object that {@code name} means; empty only with IF EXISTS. An enum of regions is refused.
+     */
     Optional<TableDescriptor> find(ObjectType type, TableName name, boolean isIfExists) {
-        return NamedObjects.find(catalog, session.path(), type, name, isIfExists);
+        Optional<TableDescriptor> found =
+                NamedObjects.find(catalog, session.path(), type, name, isIfExists);
+        if (found.isPresent() && found.equals(catalog.regionType(found.get().databaseId()))) {
+            throw SqlError.of(
+                            SqlState.WRONG_OBJECT_TYPE,
+                            "\"" + name.table()
+                                    + "\" is a multi-region enum and cannot be modified directly")
+                    .at(name.position())
+                    .hint("Use ALTER DATABASE ... ADD REGION or DROP REGION.")
+                    .toException();
+        }
+        return found;
     }
 
     TableDescriptor get(ObjectType type, TableName name) {

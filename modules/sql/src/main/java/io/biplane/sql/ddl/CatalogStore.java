@@ -258,7 +258,7 @@ public final class CatalogStore {
                         1)
                 .map(id -> {
                     DatabaseDescriptor database =
-                            new DatabaseDescriptor(id, name, 1, access, comments);
+                            new DatabaseDescriptor(id, name, 1, access, comments, Optional.empty());
                     change(transaction, database);
                     return database;
                 });

@@ -6,6 +6,7 @@ import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.Views;
+import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.ObjectLinks;
 import io.biplane.sql.catalog.QualifiedName;
@@ -59,6 +60,11 @@ final class ColumnObjects {
                         || column.defaultValue()
                                 .filter(value -> Unparser.unparse(value).contains("val("))
                                 .isPresent());
+    }
+
+    /** Fails unless the catalog was read. */
+    CatalogSnapshot catalog() {
+        return edit.orElseThrow().catalog();
     }
 
     /** Whether it is a SERIAL or identity column. Such a column is NOT NULL. */

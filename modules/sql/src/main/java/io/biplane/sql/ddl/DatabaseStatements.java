@@ -4,32 +4,29 @@ import io.biplane.base.async.Promise;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.Statement.DropBehavior;
-import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.Comments;
 import io.biplane.sql.catalog.DatabaseDescriptor;
+import io.biplane.sql.catalog.RegionConfig;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.privilege.DatabaseAccess;
-import io.biplane.sql.types.Null;
-import io.biplane.sql.types.SqlType;
-import io.biplane.sql.types.array.SqlArray;
-import io.biplane.sql.types.registry.Types;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
- * Runs CREATE DATABASE, DROP DATABASE and SHOW DATABASES. The changes read all descriptors, so they
- * conflict with any concurrent schema change: no table is created in a database that is being
- * dropped. Source: CockroachDB's pages on these statements and on {@code sql_safe_updates}.
+ * Runs CREATE DATABASE and DROP DATABASE. The changes read all descriptors, so they conflict with
+ * any concurrent schema change: no table is created in a database that is being dropped. Source:
+ * CockroachDB's pages on these statements and on {@code sql_safe_updates}.
  */
 @NullMarked
 final class DatabaseStatements {
@@ -39,15 +36,30 @@ final class DatabaseStatements {
         this.store = store;
     }
 
+    /** @param made takes the id of the enum of its regions */
     Promise<String> create(
-            Statement.CreateDatabase create, KvTransaction transaction, String owner) {
+            Statement.CreateDatabase create,
+            KvTransaction transaction,
+            SchemaSession session,
+            Set<Long> made) {
         Name name = create.name();
         return store.load(transaction).flatMap(catalog -> {
             if (catalog.database(name.text()).isEmpty()) {
                 checkRoom(catalog, 1);
+                Optional<RegionConfig> regions =
+                        new RegionRules(session.regions()).ofNewDatabase(create.regions());
+                CatalogEdit edit = new CatalogEdit(store, transaction, session, catalog, made);
                 return store.createDatabase(
-                                transaction, name.text(), DatabaseAccess.of(owner), Comments.NONE)
-                        .map(made -> create.tag());
+                                transaction,
+                                name.text(),
+                                DatabaseAccess.of(session.user()),
+                                Comments.NONE)
+                        .flatMap(database -> regions.isEmpty()
+                                ? Promise.done()
+                                : new RegionChanges(edit, database)
+                                        .set(regions, false)
+                                        .unit())
+                        .map(_ -> create.tag());
             }
             if (!create.isIfNotExists()) {
                 throw taken(name);
@@ -121,30 +133,5 @@ final class DatabaseStatements {
 
     static SqlException unsafe(String what) {
         return new SqlException(SqlState.WARNING, "rejected (sql_safe_updates = true): " + what);
-    }
-
-    /** Databases have no regions. */
-    static SchemaStatements.Table show(CatalogSnapshot catalog) {
-        List<Output> outputs = List.of(
-                new Output("database_name", SqlType.STRING),
-                new Output("owner", SqlType.STRING),
-                new Output("primary_region", SqlType.STRING),
-                new Output("secondary_region", SqlType.STRING),
-                new Output(
-                        "regions",
-                        SqlType.of(Types.arrayOf(SqlType.STRING.kind()).orElseThrow())),
-                new Output("survival_goal", SqlType.STRING));
-        List<Object[]> rows = new ArrayList<>();
-        for (DatabaseDescriptor database : catalog.databases()) {
-            rows.add(new Object[] {
-                database.name(),
-                database.access().database().owner(),
-                Null.NULL,
-                Null.NULL,
-                new SqlArray(List.of()),
-                Null.NULL
-            });
-        }
-        return new SchemaStatements.Table(outputs, rows);
     }
 }

@@ -46,21 +46,21 @@ final class EnumStatements {
         List<EnumValue> values = new ArrayList<>();
         create.labels().forEach(label -> add(values, new EnumValue(values.size() + 1, label)));
         return edit.place(ObjectType.TYPE, create)
-                .then(place -> place.ifPresent(free -> {
-                    SqlType type = SqlType.of(
-                            new EnumType(free.id(), free.name().schema(), name, values).kind());
-                    edit.create(
-                            free,
-                            free.describing(
-                                    ObjectInfo.of(ObjectType.TYPE),
-                                    List.of(new ColumnDescriptor(
-                                            1, name, type, true, false, Optional.empty()))));
-                }));
+                .then(place -> place.ifPresent(free -> create(free, values)));
     }
 
-    /**
-     * Gives the new version to every descriptor that has the type, which invalidates their plans.
-     */
+    void create(NewObject place, List<EnumValue> values) {
+        String name = place.name().table();
+        SqlType type =
+                SqlType.of(new EnumType(place.id(), place.name().schema(), name, values).kind());
+        edit.create(
+                place,
+                place.describing(
+                        ObjectInfo.of(ObjectType.TYPE),
+                        List.of(new ColumnDescriptor(
+                                1, name, type, true, false, Optional.empty()))));
+    }
+
     void addValue(ObjectStatement.AddValue add) {
         TableDescriptor type = edit.get(ObjectType.TYPE, add.name());
         EnumType old = ObjectLinks.enumOf(type);
@@ -69,10 +69,16 @@ final class EnumStatements {
         }
         List<EnumValue> values = new ArrayList<>(old.values());
         add(values, new EnumValue(order(old, add), add.label()));
-        EnumType next = old.with(old.id(), values);
+        replace(type, old.with(old.id(), values));
+    }
+
+    /**
+     * Gives the new version to every descriptor that has the type, which invalidates their plans.
+     */
+    void replace(TableDescriptor type, EnumType next) {
         Stream.concat(Stream.of(type), ObjectLinks.dependents(edit.catalog(), type).stream())
                 .forEach(object -> edit.change(ObjectLinks.withTypes(
-                        object, kind -> kind.id() == old.id() ? next : kind)));
+                        object, kind -> kind.id() == next.id() ? next : kind)));
     }
 
     static EnumType renamed(EnumType kind, String label, String newLabel) {

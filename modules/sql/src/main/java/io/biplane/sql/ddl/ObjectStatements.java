@@ -40,6 +40,9 @@ final class ObjectStatements {
             case ObjectStatement.CreateEnum create -> new EnumStatements(edit).create(create);
             case ObjectStatement.CreateSchema create -> createSchema(create);
             case ObjectStatement.RenameDatabase rename -> new Renames(edit).database(rename);
+            case ObjectStatement.AlterRegions alter ->
+                new RegionChanges(edit, TableNames.database(edit.catalog(), alter.database()))
+                        .alter(alter.action());
             case ObjectStatement.RenameValue rename -> {
                 new Renames(edit).value(rename);
                 yield Promise.done();

@@ -3,6 +3,7 @@ package io.biplane.sql.ddl;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
+import io.biplane.sql.admin.RegionPort;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.Constraint;
 import io.biplane.sql.catalog.ElementState;
@@ -215,6 +216,7 @@ public final class SchemaChanger {
                 host::awaitLeases,
                 names -> host.awaitLeases(),
                 host.dropped(),
+                RegionPort.NONE,
                 Optional.empty());
     }
 

@@ -3,6 +3,7 @@ package io.biplane.sql.ddl;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.sql.admin.DroppedData;
+import io.biplane.sql.admin.RegionPort;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.scalar.Scalar;
@@ -44,6 +45,7 @@ public record SchemaSession(
         Supplier<Promise<?>> leaseWait,
         Function<List<QualifiedName>, Promise<Unit>> endLeases,
         DroppedData dropped,
+        RegionPort regions,
         Optional<CopiedRows> copied) {
     /** The name of the current database, which may not exist. */
     public String database() {

@@ -3,11 +3,13 @@ package io.biplane.sql.ddl;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.sql.admin.RegionPort;
 import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.PrivilegeStatement;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.ShowDefinitions;
+import io.biplane.sql.ast.ShowRegions;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.bind.BoundStatement.Output;
@@ -123,7 +125,7 @@ public final class SchemaStatements {
                         .flatMap(edit ->
                                 new ObjectStatements(edit).run(change).map(done -> change.tag()));
             case Statement.CreateDatabase create ->
-                new DatabaseStatements(store).create(create, transaction, session.user());
+                new DatabaseStatements(store).create(create, transaction, session, made);
             case Statement.DropDatabase drop ->
                 new DatabaseStatements(store).drop(drop, transaction, session);
             case TableChange _,
@@ -145,7 +147,8 @@ public final class SchemaStatements {
 
     private Promise<String> create(
             Statement.CreateTable create, KvTransaction transaction, SchemaSession session) {
-        Promise<ColumnObjects> needed = ColumnObjects.areNeeded(create.columns())
+        Promise<ColumnObjects> needed = create.locality().isPresent()
+                        || ColumnObjects.areNeeded(create.columns())
                 ? CatalogEdit.begin(store, transaction, session, made).map(ColumnObjects::of)
                 : Promise.ready(ColumnObjects.none(session));
         return needed.flatMap(objects -> create(create, objects, transaction, session))
@@ -170,6 +173,10 @@ public final class SchemaStatements {
                         return Promise.done();
                     }
                     return objects.link(place.get().holding(model), create.columns())
+                            .map(table -> create.locality()
+                                    .map(clause ->
+                                            Localities.applied(objects.catalog(), table, clause))
+                                    .orElse(table))
                             .flatMap(table -> {
                                 store.create(transaction, place.get().name(), table);
                                 made.add(table.id());
@@ -190,10 +197,13 @@ public final class SchemaStatements {
             Statement.Schema statement,
             CatalogSnapshot catalog,
             CatalogSnapshot all,
-            SearchPath path) {
+            SearchPath path,
+            RegionPort cluster) {
         return switch (statement) {
             case ObjectStatement.Show show -> ObjectListing.show(show, catalog, path.database());
-            case Statement.ShowDatabases _ -> DatabaseStatements.show(catalog);
+            case Statement.ShowDatabases _ -> RegionListing.databases(catalog);
+            case ShowRegions show ->
+                RegionListing.show(show, catalog, path.database(), cluster.clusterRegions());
             case Statement.ShowTables show ->
                 tables(
                         TableNames.schema(catalog, path.database(), show.from()),
@@ -252,16 +262,22 @@ public final class SchemaStatements {
         List<Object[]> rows = new ArrayList<>();
         if (schema.isSystem()) {
             CatalogTables.namesIn(schema.name())
-                    .forEach(name -> rows.add(new Object[] {schema.name(), name, "table"}));
+                    .forEach(name ->
+                            rows.add(new Object[] {schema.name(), name, "table", Null.NULL}));
         }
         for (TableDescriptor table :
                 catalog.tables(catalog.database(schema.database()).orElseThrow().id())) {
             ObjectInfo info = table.info();
             if (info.type().isRelation() && (isWhole || info.schema().equals(schema.name()))) {
-                rows.add(new Object[] {info.schema(), table.name(), info.type().word()});
+                rows.add(new Object[] {
+                    info.schema(),
+                    table.name(),
+                    info.type().word(),
+                    RegionListing.orNull(Localities.text(catalog, table))
+                });
             }
         }
-        return new Table(strings("schema_name", "table_name", "type"), rows);
+        return new Table(strings("schema_name", "table_name", "type", "locality"), rows);
     }
 
     private static Table columns(TableDescriptor table) {

@@ -93,6 +93,7 @@ final class TableAdditions {
                         TableChange.DropNotNull _,
                         TableChange.ResetParameters _,
                         TableChange.DropConstraint _,
+                        TableChange.SetLocality _,
                         TableChange.RenameConstraint _ -> deferred.add(action);
             }
         }

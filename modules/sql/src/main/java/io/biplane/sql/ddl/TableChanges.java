@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -151,7 +152,16 @@ public final class TableChanges {
                         .map(done -> new Done(true));
             case TableChange.Alter alter -> {
                 checkSafe(alter);
-                yield alter(table, change, all -> all.addAll(alter.actions()));
+                Promise<?> claimed = alter.actions().getFirst() instanceof TableChange.SetLocality
+                        ? session.regions()
+                                .claimZones(
+                                        transaction,
+                                        catalog,
+                                        new TreeSet<>(List.of(table.id())),
+                                        Optional.empty())
+                        : Promise.done();
+                yield claimed.flatMap(
+                        _ -> alter(table, change, all -> all.addAll(alter.actions())));
             }
             case Statement.CreateIndex create ->
                 create.isIfNotExists()

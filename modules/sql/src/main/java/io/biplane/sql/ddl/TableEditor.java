@@ -145,6 +145,8 @@ final class TableEditor {
             case TableChange.SetProperty set ->
                 table = ColumnRules.changed(table, set, session.settings());
             case TableChange.DropNotNull(Name column) -> dropNotNull(column);
+            case TableChange.SetLocality set ->
+                table = Localities.applied(read, table, set.locality());
             case TableChange.SetType set -> setType(set);
             case TableChange.DropConstraint drop -> {
                 Optional<IndexDescriptor> key = replacedKey()

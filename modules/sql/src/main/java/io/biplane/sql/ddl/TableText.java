@@ -48,7 +48,10 @@ final class TableText {
                         ? ""
                         : table.parameters().entrySet().stream()
                                 .map(one -> one.getKey() + " = " + one.getValue())
-                                .collect(Collectors.joining(", ", " WITH (", ")")));
+                                .collect(Collectors.joining(", ", " WITH (", ")")))
+                + Localities.text(catalog, table)
+                        .map(text -> " LOCALITY " + text)
+                        .orElse("");
     }
 
     private static String column(

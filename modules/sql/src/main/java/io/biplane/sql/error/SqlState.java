@@ -74,6 +74,7 @@ public enum SqlState {
     UNDEFINED_OBJECT("42704"),
     DUPLICATE_OBJECT("42710"),
     DUPLICATE_ALIAS("42712"),
+    INVALID_DATABASE_DEFINITION("42P12"),
     GROUPING_ERROR("42803"),
     DATATYPE_MISMATCH("42804"),
     WRONG_OBJECT_TYPE("42809"),
@@ -114,6 +115,7 @@ public enum SqlState {
     /** A connection between SQL instances; CockroachDB's own code of this class. */
     INTERNAL_CONNECTION_FAILURE("58C01"),
     UNDEFINED_FILE("58P01"),
+    CONFIG_FILE_ERROR("F0000"),
     INTERNAL_ERROR("XX000"),
     /** An error without a code of its own. Source: CockroachDB {@code pgcode.Uncategorized}. */
     UNCATEGORIZED("XXUUU"),

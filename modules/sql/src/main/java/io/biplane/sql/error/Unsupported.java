@@ -82,7 +82,10 @@ public enum Unsupported {
     TEMPORARY(
             "a temporary table, view or sequence",
             "Create an ordinary one and drop it afterwards."),
-    MULTI_REGION("a multi-region clause", "Place replicas and leases with CONFIGURE ZONE."),
+    SUPER_REGION("a super region", "Keep a table's replicas in some regions with CONFIGURE ZONE."),
+    PLACEMENT("a placement policy", "Leave it out: every region of a database holds a replica."),
+    ALTER_LOCALITY("ALTER LOCALITY", "Use CONFIGURE ZONE on the database or the table."),
+    REHOMING("automatic rehoming", "Move a row by an UPDATE of its region column."),
     FORMAT_PATTERN(
             "the to_char pattern %s",
             "Use YYYY, MM, DD, HH24, MI, SS and MS, and put other letters in double quotes."),

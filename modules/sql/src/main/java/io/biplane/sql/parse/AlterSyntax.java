@@ -9,6 +9,7 @@ import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.ast.TableChange.Action;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.Unsupported;
 
 import org.antlr.v4.runtime.ParserRuleContext;
@@ -77,6 +78,10 @@ public final class AlterSyntax {
             return new TableChange.RenameTable(
                     isIfExists, Names.table(context.tableName(0)), Names.name(context.newName));
         }
+        if (context.alterAction().size() > 1
+                && context.alterAction().stream().anyMatch(action -> action.locality() != null)) {
+            throw SqlParser.syntaxError(context.COMMA(0).getSymbol());
+        }
         return new TableChange.Alter(
                 isIfExists,
                 Names.table(context.tableName(0)),
@@ -91,6 +96,9 @@ public final class AlterSyntax {
     private Action action(BiplaneSqlParser.AlterActionContext context) {
         if (context.otherAction() != null) {
             throw unsupported("ALTER TABLE", context.otherAction());
+        }
+        if (context.locality() != null) {
+            return new TableChange.SetLocality(RegionSyntax.locality(context.locality()));
         }
         TableBuilder tables = new TableBuilder(exprs);
         if (context.alterPrimaryKey() != null) {
@@ -171,6 +179,14 @@ public final class AlterSyntax {
     }
 
     private static SqlException unsupported(String statement, ParserRuleContext action) {
+        if (action.getChildCount() > 1
+                && action.getChild(1).getText().equalsIgnoreCase("locality")) {
+            return SqlError.of(SqlState.SYNTAX_ERROR, "syntax error in SET LOCALITY")
+                    .at(Names.position(action))
+                    .hint(
+                            "Write GLOBAL, REGIONAL BY TABLE [IN \"region\"] or REGIONAL BY ROW [AS column].")
+                    .toException();
+        }
         if (!OTHER_ACTIONS.contains(action.getStart().getText().toLowerCase(Locale.ROOT))) {
             return SqlParser.syntaxError(action.getStart());
         }
@@ -268,6 +284,8 @@ public final class AlterSyntax {
             case TableChange.SetParameters(List<StorageParameter> parameters) ->
                 "SET (" + Unparser.list(parameters, TableUnparser::parameter) + ")";
             case TableChange.ResetParameters(List<Name> names) -> "RESET " + Unparser.names(names);
+            case TableChange.SetLocality set ->
+                "SET LOCALITY " + RegionSyntax.unparse(set.locality());
             case TableChange.SetNotNull(Name column) ->
                 "ALTER COLUMN " + name(column) + " SET NOT NULL";
             case TableChange.DropNotNull(Name column) ->

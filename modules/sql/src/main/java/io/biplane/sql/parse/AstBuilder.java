@@ -85,6 +85,12 @@ final class AstBuilder {
             return new ObjectStatement.RenameDatabase(
                     Names.name(rename.database), Names.name(rename.newName));
         }
+        if (kind instanceof BiplaneSqlParser.AlterRegionsContext alter) {
+            return RegionSyntax.alter(alter);
+        }
+        if (kind instanceof BiplaneSqlParser.ShowRegionsContext show) {
+            return RegionSyntax.show(show);
+        }
         if (kind instanceof BiplaneSqlParser.DropTableContext drop) {
             return dropTable(drop);
         }

@@ -27,7 +27,8 @@ final class DatabaseBuilder {
         }
         if (context.CREATE() != null) {
             context.databaseOption().forEach(DatabaseBuilder::check);
-            return new Statement.CreateDatabase(context.IF() != null, name);
+            return new Statement.CreateDatabase(
+                    context.IF() != null, name, RegionSyntax.options(context.regionOption()));
         }
         return new Statement.DropDatabase(context.IF() != null, name, behavior(context));
     }

@@ -31,7 +31,8 @@ final class ExprUnparser {
     /** The rule {@code plainWord}, and {@code constraints}, which is a field of zones. */
     private static final List<String> UNQUOTED = List.of(
             ("constraints day extension hash hour indexes interval inverted invisible keys minute month"
-                            + " second stored until visibility visible year")
+                            + " second stored until visibility visible year failure global goal locality"
+                            + " region regional regions secondary survival survive")
                     .split(" "));
 
     private ExprUnparser() {}

@@ -28,6 +28,7 @@ final class ObjectUnparser {
             case ObjectStatement.RenameDatabase rename ->
                 "ALTER DATABASE " + Unparser.name(rename.name().text()) + " RENAME TO "
                         + Unparser.name(rename.newName().text());
+            case ObjectStatement.AlterRegions alter -> RegionSyntax.unparse(alter);
             case ObjectStatement.RenameValue rename ->
                 "ALTER TYPE " + Unparser.table(rename.name()) + " RENAME VALUE "
                         + ExprUnparser.quoted(rename.label()) + " TO "

@@ -29,8 +29,6 @@ final class RefusedClauses implements ParseTreeListener {
             "websearch_to_tsquery",
             "ts_rank",
             "ts_parse");
-    private static final List<String> REGIONAL =
-            List.of("gateway_region", "rehome_row", "default_to_database_primary_region");
 
     private RefusedClauses() {}
 
@@ -56,8 +54,8 @@ final class RefusedClauses implements ParseTreeListener {
     public void enterEveryRule(ParserRuleContext context) {
         if (context instanceof BiplaneSqlParser.FunctionNameContext) {
             String name = context.getStop().getText().toLowerCase(Locale.ROOT);
-            if (FULL_TEXT.contains(name) || REGIONAL.contains(name)) {
-                throw (FULL_TEXT.contains(name) ? Unsupported.FULL_TEXT : Unsupported.MULTI_REGION)
+            if (FULL_TEXT.contains(name) || name.equals("rehome_row")) {
+                throw (FULL_TEXT.contains(name) ? Unsupported.FULL_TEXT : Unsupported.REHOMING)
                         .at(Names.position(context))
                         .toException();
             }

@@ -6,7 +6,6 @@ import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.error.Unsupported;
 
 import org.antlr.v4.runtime.BailErrorStrategy;
 import org.antlr.v4.runtime.BaseErrorListener;
@@ -50,10 +49,6 @@ public final class SqlParser {
             if (reset.text().equalsIgnoreCase(fingerprint)) {
                 return new ParsedStatement(reset, tokens.size() - 1, 0, fingerprint, List.of());
             }
-        }
-        if (fingerprint.equals("show regions")) {
-            // The grammar would take it for SHOW of a variable.
-            throw Unsupported.MULTI_REGION.at(1).toException();
         }
         AstBuilder builder = new AstBuilder(new ExprBuilder());
         Statement statement;

@@ -70,7 +70,8 @@ final class TableBuilder {
                         .map(StorageParameter::name)
                         .filter(TableBuilder::isIgnored)
                         .toList(),
-                parameters.stream().filter(one -> !isIgnored(one.name())).toList());
+                parameters.stream().filter(one -> !isIgnored(one.name())).toList(),
+                Optional.ofNullable(context.locality()).map(RegionSyntax::locality));
     }
 
     /** NOT VALID has no effect, because the table has no rows. */

@@ -2,6 +2,7 @@ package io.biplane.sql.parse;
 
 import io.biplane.sql.ast.ConstraintDefinition;
 import io.biplane.sql.ast.ShowDefinitions;
+import io.biplane.sql.ast.ShowRegions;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.StorageParameter;
 
@@ -40,6 +41,7 @@ final class TableUnparser {
             case ShowDefinitions.DatabaseIndexes of ->
                 "SHOW INDEXES FROM DATABASE " + Unparser.name(of.database().text())
                         + (of.hasComments() ? " WITH COMMENT" : "");
+            case ShowRegions regions -> RegionSyntax.unparse(regions);
             case ShowDefinitions.CreateAll all -> "SHOW CREATE ALL " + all;
         };
     }

@@ -95,7 +95,10 @@ public final class Unparser {
                         + table(create.name()) + " (" + String.join(", ", elements) + ")"
                         + (parameters.isEmpty()
                                 ? ""
-                                : " WITH (" + String.join(", ", parameters) + ")");
+                                : " WITH (" + String.join(", ", parameters) + ")")
+                        + create.locality()
+                                .map(one -> " LOCALITY " + RegionSyntax.unparse(one))
+                                .orElse("");
             }
             case Statement.CreateIndex create -> {
                 Statement.IndexDefinition index = create.index();
@@ -113,8 +116,9 @@ public final class Unparser {
             case ShowDefinitions show -> TableUnparser.show(show);
             case Statement.ShowConstraints show -> "SHOW CONSTRAINTS FROM " + table(show.name());
             case Statement.ShowColumns(TableName name) -> "SHOW COLUMNS FROM " + table(name);
-            case Statement.CreateDatabase(boolean isIfNotExists, Name name) ->
-                "CREATE DATABASE " + (isIfNotExists ? "IF NOT EXISTS " : "") + name(name.text());
+            case Statement.CreateDatabase create ->
+                "CREATE DATABASE " + (create.isIfNotExists() ? "IF NOT EXISTS " : "")
+                        + name(create.name().text()) + RegionSyntax.unparse(create.regions());
             case Statement.DropDatabase drop ->
                 "DROP DATABASE " + (drop.isIfExists() ? "IF EXISTS " : "")
                         + name(drop.name().text())

@@ -61,11 +61,11 @@ final class UnsupportedFeatures {
             new Feature(Unsupported.GROUPING_SETS, " (?:by|,) (rollup|cube) \\( "),
             new Feature(Unsupported.GROUPING_SETS, " group by (\\() \\) "),
             new Feature(Unsupported.WITHIN_GROUP, "\\) (within) group \\( "),
-            new Feature(Unsupported.MULTI_REGION, IN_DDL + " (locality) (?:global|regional) "),
             new Feature(
-                    Unsupported.MULTI_REGION,
-                    "^(?:create|alter) database \\S+.*? (regions?|survive|placement) "),
-            new Feature(Unsupported.MULTI_REGION, "^show (?:super )?(regions|survival) "));
+                    Unsupported.SUPER_REGION,
+                    "^(?:alter database \\S+ \\S+|show) (super) regions? "),
+            new Feature(Unsupported.PLACEMENT, "^(?:create|alter) database \\S+.*? (placement) "),
+            new Feature(Unsupported.ALTER_LOCALITY, "^alter database \\S+ alter (locality) "));
 
     /** Clauses whose words are too common to count unless the syntax error is among them. */
     private static final List<Pattern> CLAUSES = Stream.of(

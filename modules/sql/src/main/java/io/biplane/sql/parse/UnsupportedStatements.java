@@ -28,7 +28,7 @@ final class UnsupportedStatements {
     }
 
     static final List<Group> GROUPS = List.of(
-            new Group("A database has no options.", "alter database", "show create database"),
+            new Group("A database has no options beside its regions.", "alter database"),
             new Group("Use REASSIGN OWNED, REVOKE and DROP TABLE.", "drop owned"),
             new Group(
                     "The planner goes by rules and needs no statistics.",
@@ -82,14 +82,18 @@ final class UnsupportedStatements {
 
     /** What may follow the name in ALTER DATABASE and RANGE. */
     private static final List<String> RANGE_ACTIONS = List.of(
+            "add",
             "configure",
+            "drop",
             "owner",
+            "primary",
             "relocate",
             "rename",
             "reset",
             "scatter",
             "set",
             "split",
+            "survive",
             "unsplit");
 
     /** Words of the longest head. */

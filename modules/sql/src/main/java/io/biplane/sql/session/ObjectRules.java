@@ -15,7 +15,9 @@ import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.PrivilegeStatement;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.RangeStatement;
+import io.biplane.sql.ast.RegionAction;
 import io.biplane.sql.ast.ShowDefinitions;
+import io.biplane.sql.ast.ShowRegions;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.ast.ZoneStatement;
@@ -27,6 +29,7 @@ import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.Securable;
 import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.catalog.TableLocality;
 import io.biplane.sql.ddl.CommentTarget;
 import io.biplane.sql.ddl.NamedObjects;
 import io.biplane.sql.ddl.TableChanges;
@@ -187,6 +190,7 @@ record ObjectRules(
                             TableChange.AlterPrimaryKey _,
                             TableChange.SetParameters _,
                             TableChange.ResetParameters _,
+                            TableChange.SetLocality _,
                             TableChange.DropConstraint _,
                             TableChange.RenameConstraint _,
                             TableChange.ValidateConstraint _ -> {}
@@ -244,6 +248,9 @@ record ObjectRules(
                 find(ObjectType.TYPE, add.name()).ifPresent(type -> of(type).requireOwner(user));
             case ObjectStatement.RenameValue rename ->
                 find(ObjectType.TYPE, rename.name()).ifPresent(type -> of(type).requireOwner(user));
+            case ObjectStatement.AlterRegions alter ->
+                catalog.database(alter.database().text())
+                        .ifPresent(database -> checkRegions(database, alter.action()));
             // It also needs the system privilege CREATEDB.
             case ObjectStatement.RenameDatabase rename ->
                 catalog.database(rename.name().text())
@@ -263,6 +270,17 @@ record ObjectRules(
                 CommentTarget.of(comment, catalog, path).object().requireOwner(user);
             case ObjectStatement.Show _ -> {} // lists what is visible
         }
+    }
+
+    /** The first region moves all tables. Another one changes those that are regional by row. */
+    private void checkRegions(DatabaseDescriptor database, RegionAction action) {
+        Securable.of(database).require(user, CREATE);
+        boolean changesSet =
+                action instanceof RegionAction.Add || action instanceof RegionAction.Drop;
+        catalog.objects(database.id(), ObjectType.TABLE).stream()
+                .filter(table -> database.regions().isEmpty()
+                        || (changesSet && table.locality() instanceof TableLocality.ByRow))
+                .forEach(table -> require(table, CREATE));
     }
 
     private void checkOwnedBy(List<ObjectStatement.SequenceOption> options) {
@@ -332,7 +350,8 @@ record ObjectRules(
         }
         return new CatalogSnapshot(
                 catalog.databases().stream()
-                        .filter(one -> !(statement instanceof Statement.ShowDatabases)
+                        .filter(one -> !(statement instanceof Statement.ShowDatabases
+                                        || statement instanceof ShowRegions)
                                 || Securable.of(one).isVisibleTo(user))
                         .toList(),
                 catalog.tables().stream()

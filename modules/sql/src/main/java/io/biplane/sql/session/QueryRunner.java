@@ -291,6 +291,7 @@ final class QueryRunner {
             Optional<CatalogSnapshot> ownCatalog,
             WorkCounters work,
             Supplier<Promise<T>> run) {
+        view.worksOn(compiled.plan().tables(), ownCatalog);
         return compiled.need() == SessionNeed.CATALOG
                 ? plans.newestCatalog(ownCatalog, work).flatMap(catalog -> {
                     view.use(catalog);

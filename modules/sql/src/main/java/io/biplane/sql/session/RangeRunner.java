@@ -27,6 +27,7 @@ import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.types.KeyEncoding;
 import io.biplane.sql.types.KeyWriter;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sql.variable.SessionVariables;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -116,7 +117,12 @@ final class RangeRunner {
         return cancellable(controlPlane.zones(statement))
                 .flatMap(zones -> authorized(statement, work)
                         .flatMap(catalog -> new ZoneRunner(zones, catalog, view.path(), bounds)
-                                .run(statement, constant, work)));
+                                .run(
+                                        statement,
+                                        constant,
+                                        view.sessionVariables()
+                                                .isOn(SessionVariables.OVERRIDE_ZONES),
+                                        work)));
     }
 
     /** The catalog, if the user may run the statement. */

@@ -4,6 +4,7 @@ import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.sql.admin.ControlPlane;
+import io.biplane.sql.admin.RegionPort;
 import io.biplane.sql.admin.SchemaJobs;
 import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.PrivilegeStatement;
@@ -103,7 +104,12 @@ final class SchemaRunner {
                 () -> bounds.cancellation().orCancelled(controlPlane.awaitLeases()),
                 this::endLeasesOn,
                 controlPlane.droppedData(),
+                regions(),
                 copied);
+    }
+
+    private RegionPort regions() {
+        return controlPlane.regions(variables.isOn(SessionVariables.OVERRIDE_ZONES));
     }
 
     /** Creates a table with the result of its query. */
@@ -222,6 +228,7 @@ final class SchemaRunner {
                 controlPlane.schemaJobs().filter(port -> transaction.open().isEmpty());
         return statements
                 .catalog(kv)
+                .then(catalog -> view.worksOn(List.of(), Optional.of(catalog)))
                 .flatMap(catalog -> new TableChanges(
                                 server.catalogStore(),
                                 kv,
@@ -428,7 +435,8 @@ final class SchemaRunner {
         }
         return statement instanceof PrivilegeStatement.ShowDefaults show
                 ? listing.defaults(show.defaults())
-                : SchemaStatements.show(statement, rules.listedBy(statement), catalog, view.path());
+                : SchemaStatements.show(
+                        statement, rules.listedBy(statement), catalog, view.path(), regions());
     }
 
     private static StatementResult result(SchemaStatements.Table table, WorkCounters work) {

@@ -65,6 +65,9 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
      */
     private final TreeMap<Long, List<Object[]>> fetched = new TreeMap<>();
 
+    /** Of the running statement, once it is known which tables it uses. */
+    private RegionFunctions regions = new RegionFunctions(CatalogSnapshot.INITIAL, List.of());
+
     SessionContext(
             TenantSql server,
             SessionVariables variables,
@@ -117,6 +120,11 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
         fetched.clear();
         sequences.begin();
         running = Optional.empty();
+    }
+
+    /** @param own the catalog, if the statement's transaction has read it */
+    void worksOn(List<TableDescriptor> tables, Optional<CatalogSnapshot> own) {
+        regions = new RegionFunctions(own.orElse(server.catalogCache().lastLoaded()), tables);
     }
 
     /** The statement runs a plan in this transaction. */
@@ -190,6 +198,12 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
             return statementStartMicros
                     - server.environment().followerReadLagMicros()
                     - TimestampText.EPOCH_MICROS;
+        }
+        if (function.equals("gateway_region")) {
+            return RegionFunctions.gatewayRegion(variables.value("locality"));
+        }
+        if (function.equals("default_to_database_primary_region")) {
+            return regions.defaultToPrimary((String) arguments[0], variables.database());
         }
         return SequenceFunctions.NAMES.contains(function)
                 ? sequences.call(function, arguments)

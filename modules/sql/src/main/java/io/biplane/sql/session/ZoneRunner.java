@@ -52,10 +52,14 @@ final class ZoneRunner {
         return statement.isChange() ? List.of() : COLUMNS;
     }
 
-    /** @param constant evaluates an expression as a value of a type */
+    /**
+     * @param constant evaluates an expression as a value of a type
+     * @param isOverriding as in {@link ZonePort#configure}
+     */
     Promise<StatementResult> run(
             ZoneStatement statement,
             BiFunction<Expr, SqlType, Object> constant,
+            boolean isOverriding,
             WorkCounters work) {
         return switch (statement) {
             case ZoneStatement.Change change -> {
@@ -66,7 +70,8 @@ final class ZoneRunner {
                                 zone,
                                 configure.assignments().stream()
                                         .map(each -> evaluate(each, constant))
-                                        .toList());
+                                        .toList(),
+                                isOverriding);
                     case ZoneStatement.Discard _ -> zones.discard(zone);
                 };
                 yield bounds.awaitChange("the zone change", changed)

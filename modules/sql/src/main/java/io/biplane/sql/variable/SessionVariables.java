@@ -66,6 +66,9 @@ public final class SessionVariables {
     /** Whether readers pass the writes of an explicit SERIALIZABLE transaction. */
     public static final String BUFFERED_WRITES = "kv_transaction_buffered_writes_enabled";
 
+    /** Whether zone fields that regions generate may be set by hand, and overwritten. */
+    public static final String OVERRIDE_ZONES = "override_multi_region_zone_config";
+
     /** The name of the current database. */
     public static final String DATABASE = "database";
 
@@ -159,6 +162,7 @@ public final class SessionVariables {
                 "max_index_keys|32|READ_ONLY",
                 "multiple_active_portals_enabled|off|BOOLEAN",
                 "node_id||READ_ONLY",
+                "override_multi_region_zone_config|off|BOOLEAN",
                 "password_encryption|scram-sha-256|WORD|scram-sha-256",
                 "role|none|ROLE",
                 "row_security|off|BOOLEAN",

@@ -24,7 +24,6 @@ final class UnusedVariables {
             distribute_group_by_row_count_threshold|1000|NUMBER
             distribute_scan_row_count_threshold|10000|NUMBER
             distribute_sort_row_count_threshold|1000|NUMBER
-            enable_auto_rehoming|off|BOOLEAN
             enable_create_stats_using_extremes|on|BOOLEAN
             enable_drop_enum_value|off|BOOLEAN
             enable_experimental_alter_column_type_general|off|BOOLEAN
@@ -70,6 +69,7 @@ final class UnusedVariables {
     /** These would change results or locking, and take only their initial value. */
     static final SortedMap<String, Variable> FIXED = Variable.parse("""
             disallow_full_table_scans|off|BOOLEAN
+            enable_auto_rehoming|off|BOOLEAN
             enable_implicit_select_for_update|on|BOOLEAN
             enable_implicit_transaction_for_batch_statements|on|BOOLEAN
             enforce_home_region|off|BOOLEAN

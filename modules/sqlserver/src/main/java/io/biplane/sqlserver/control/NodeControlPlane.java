@@ -10,6 +10,7 @@ import io.biplane.sql.admin.FingerprintPort;
 import io.biplane.sql.admin.JobPort;
 import io.biplane.sql.admin.RangePort;
 import io.biplane.sql.admin.RecoveryPort;
+import io.biplane.sql.admin.RegionPort;
 import io.biplane.sql.admin.SchemaJobs;
 import io.biplane.sql.admin.StatusPort;
 import io.biplane.sql.admin.ZonePort;
@@ -135,6 +136,11 @@ public final class NodeControlPlane
     @Override
     public Optional<SchemaJobs> schemaJobs() {
         return Optional.of(new SchemaChangeJobs(context, onSchemaWait));
+    }
+
+    @Override
+    public RegionPort regions(boolean overridesZones) {
+        return new ClusterRegions(context, overridesZones);
     }
 
     @Override

@@ -42,6 +42,13 @@ final class ZoneRules {
     private ZoneRules() {}
 
     static void checkAccess(ZoneStatement statement, ServerView server) {
+        checkHasZones(server);
+        if (statement.isChange()) {
+            RangeRules.require(MAY_CONFIGURE, server);
+        }
+    }
+
+    static void checkHasZones(ServerView server) {
         if (server.tenant().isSystem() && server.zoneDefaults().isVirtualized()) {
             throw SqlError.of(
                             SqlState.INSUFFICIENT_PRIVILEGE,
@@ -49,9 +56,6 @@ final class ZoneRules {
                     .hint(
                             "Connect to a virtual cluster, as with options=-ccluster=main. Each has its own zones.")
                     .toException();
-        }
-        if (statement.isChange()) {
-            RangeRules.require(MAY_CONFIGURE, server);
         }
     }
 
@@ -73,18 +77,15 @@ final class ZoneRules {
     /** Checks a change of {@code zone}, and what it means for the zones that inherit from it. */
     static void checkChange(ZoneTree before, ZoneTree after, ZoneId zone, ServerView server) {
         SpanConfig defaults = server.zoneDefaults().config();
-        for (ZoneId each : after.zones().keySet()) {
+        for (ZoneId each : after.all()) {
             defaults.with(after.resolved(each)).problem().ifPresent(problem -> {
                 throw invalid(each.equals(zone) ? problem : after.target(each) + ": " + problem);
             });
         }
         if (!zone.equals(ZoneId.DEFAULT)) {
-            after.zones()
-                    .getOrDefault(zone, ZoneConfig.EMPTY)
-                    .tandemProblem()
-                    .ifPresent(problem -> {
-                        throw invalid(problem);
-                    });
+            after.own(zone).tandemProblem().ifPresent(problem -> {
+                throw invalid(problem);
+            });
         }
         // Those that are in force stay valid when their last node has left.
         List<Constraint> inForce = defaults.with(before.resolved(zone)).allConstraints();

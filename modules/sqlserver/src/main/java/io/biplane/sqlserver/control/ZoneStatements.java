@@ -15,6 +15,7 @@ import io.biplane.sql.types.SqlType;
 import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.system.Transactions;
 import io.biplane.sqlserver.system.ZoneStore;
+import io.biplane.sqlserver.zone.RegionZones;
 import io.biplane.sqlserver.zone.ZoneTable;
 import io.biplane.sqlserver.zone.ZoneTree;
 
@@ -54,20 +55,32 @@ final class ZoneStatements implements ZonePort {
     }
 
     @Override
-    public Promise<Unit> configure(ZoneId zone, List<Assignment> assignments) {
+    public Promise<Unit> configure(
+            ZoneId zone, List<Assignment> assignments, boolean isOverriding) {
         return change(
                 zone,
                 tree -> Optional.of(
                         assignments.isEmpty()
                                 ? ZoneConfig.EMPTY
-                                : assigned(tree, zone, assignments)));
+                                : assigned(tree, zone, assignments, isOverriding)));
     }
 
-    private ZoneConfig assigned(ZoneTree tree, ZoneId zone, List<Assignment> assignments) {
+    private ZoneConfig assigned(
+            ZoneTree tree, ZoneId zone, List<Assignment> assignments, boolean isOverriding) {
         ZoneConfig set = ZoneConfig.EMPTY;
         for (Assignment assignment : assignments) {
             ZoneField field = ZoneRules.field(assignment.field());
             int position = assignment.field().position();
+            if (!isOverriding && RegionZones.FIELDS.contains(field) && tree.isMultiRegion(zone)) {
+                throw SqlError.of(
+                                SqlState.INVALID_PARAMETER_VALUE,
+                                "attempting to modify protected field \"" + field
+                                        + "\" of a multi-region zone configuration")
+                        .at(position)
+                        .hint(
+                                "Change the regions or the locality, or SET override_multi_region_zone_config = true.")
+                        .toException();
+            }
             if (set.value(field).isPresent()) {
                 throw new SqlException(
                         SqlState.INVALID_PARAMETER_VALUE,
@@ -137,16 +150,15 @@ final class ZoneStatements implements ZonePort {
     @Override
     public Promise<List<Zone>> all(CatalogSnapshot catalog) {
         return tree(catalog)
-                .map(tree -> tree.zones().keySet().stream()
+                .map(tree -> tree.all().stream()
                         .map(zone -> shown(tree, zone, zone.equals(ZoneId.DEFAULT)))
                         .toList());
     }
 
     private Zone shown(ZoneTree tree, ZoneId zone, boolean withInherited) {
         SpanConfig config = defaults.with(tree.resolved(zone));
-        Collection<ZoneField> fields = withInherited
-                ? config.shownFields()
-                : tree.zones().getOrDefault(zone, ZoneConfig.EMPTY).values().keySet();
+        Collection<ZoneField> fields =
+                withInherited ? config.shownFields() : tree.own(zone).values().keySet();
         // The syntax of constraints has no single quotes.
         String assignments = fields.stream()
                 .map(field -> "\n\t" + field + " = "

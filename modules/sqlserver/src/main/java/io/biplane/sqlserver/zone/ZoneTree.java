@@ -16,10 +16,12 @@ import io.biplane.sql.types.KeyEncoding;
 
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The zones of one virtual cluster, over one snapshot of its catalog. Immutable. */
 public final class ZoneTree {
@@ -29,12 +31,16 @@ public final class ZoneTree {
     private final CatalogSnapshot catalog;
     private final SortedMap<ZoneId, ZoneConfig> zones = new TreeMap<>();
 
+    /** Those of {@link RegionZones}. A field that is set by hand overrides them. */
+    private final SortedMap<ZoneId, ZoneConfig> generated;
+
     /** By {@link #ofDropped}. They govern the data of dropped tables until it is cleared. */
     private final SortedMap<ZoneId, ZoneConfig> dropped = new TreeMap<>();
 
     /** @param stored may lack the default zone, and may have zones of dropped objects */
     public ZoneTree(CatalogSnapshot catalog, SortedMap<ZoneId, ZoneConfig> stored) {
         this.catalog = catalog;
+        this.generated = RegionZones.of(catalog);
         zones.put(ZoneId.DEFAULT, ZoneConfig.EMPTY);
         zones.putAll(stored);
         dropped.putAll(stored);
@@ -62,7 +68,28 @@ public final class ZoneTree {
         return rows;
     }
 
-    /** The default zone, and those of the objects that exist. */
+    /** The fields that a zone does not inherit: generated ones, and those set by hand. */
+    public ZoneConfig own(ZoneId zone) {
+        return generated
+                .getOrDefault(zone, ZoneConfig.EMPTY)
+                .with(zones.getOrDefault(zone, ZoneConfig.EMPTY));
+    }
+
+    /** The objects that have a zone, generated or set by hand. */
+    public List<ZoneId> all() {
+        return Stream.concat(zones.keySet().stream(), generated.keySet().stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Whether the zone is that of a multi-region database, or of something in one. */
+    public boolean isMultiRegion(ZoneId zone) {
+        return generated.containsKey(zone)
+                || parent(zone).filter(this::isMultiRegion).isPresent();
+    }
+
+    /** The default zone, and those that were set by hand for objects that exist. */
     public SortedMap<ZoneId, ZoneConfig> zones() {
         return Collections.unmodifiableSortedMap(zones);
     }
@@ -100,12 +127,16 @@ public final class ZoneTree {
     /** The fields that a zone sets or inherits. */
     public ZoneConfig resolved(ZoneId zone) {
         ZoneConfig inherited = parent(zone).map(this::resolved).orElse(ZoneConfig.EMPTY);
-        return zones.containsKey(zone) ? inherited.with(zones.get(zone)) : inherited;
+        return isSet(zone) ? inherited.with(own(zone)) : inherited;
+    }
+
+    private boolean isSet(ZoneId zone) {
+        return zones.containsKey(zone) || generated.containsKey(zone);
     }
 
     /** The object's own zone, or the one that it follows. */
     public ZoneId nearest(ZoneId zone) {
-        return zones.containsKey(zone) ? zone : nearest(parent(zone).orElseThrow());
+        return isSet(zone) ? zone : nearest(parent(zone).orElseThrow());
     }
 
     /**
