@@ -181,6 +181,8 @@ public final class ShortSummary {
             LostQuorums.of(variant)
                     .ifPresent(text ->
                             all.add(new Ranked(true, Long.MAX_VALUE, prefix(variant) + text)));
+            LostQuorums.ofSystemData(variant)
+                    .forEach(text -> all.add(new Ranked(true, Long.MAX_VALUE, prefix(variant) + text)));
             for (ErrorTotal error : variant.traffic().errors()) {
                 all.add(new Ranked(true, error.count(), prefix(variant) + error.line()));
             }
