@@ -1,5 +1,6 @@
 package io.biplane.sql.admin;
 
+import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.base.async.Promise;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.catalog.CatalogSnapshot;
@@ -21,6 +22,24 @@ public interface ZonePort {
      */
     record ZoneId(long object, long index) implements Comparable<ZoneId> {
         public static final ZoneId DEFAULT = of(0);
+
+        /** The zone of the system tables. */
+        public static final ZoneId SYSTEM_DATABASE = of(DatabaseDescriptor.SYSTEM.id());
+
+        // No descriptor has these ids.
+        public static final ZoneId META = of(16);
+        public static final ZoneId SYSTEM_RANGE = of(17);
+        public static final ZoneId LIVENESS = of(22);
+
+        /** The zone of {@code RANGE name}, other than the default one. */
+        public static Optional<ZoneId> ofNamedRange(String name) {
+            return switch (name) {
+                case "meta" -> Optional.of(META);
+                case "system" -> Optional.of(SYSTEM_RANGE);
+                case "liveness" -> Optional.of(LIVENESS);
+                default -> Optional.empty();
+            };
+        }
 
         public static ZoneId of(long object) {
             return new ZoneId(object, 0);

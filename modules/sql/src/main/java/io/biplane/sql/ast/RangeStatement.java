@@ -41,6 +41,9 @@ public sealed interface RangeStatement extends Statement
     /** @param name absent for the session's database */
     record OfDatabase(Optional<Name> name) implements Target {}
 
+    /** {@code RANGE meta}, {@code liveness} or {@code system}. Only zone statements name one. */
+    record OfNamedRange(String name) implements Target {}
+
     /** {@code ALTER TABLE|INDEX … SPLIT AT rows [WITH EXPIRATION time]}. */
     record Split(Statement.SplitPoints points) implements RangeStatement {
         @Override

@@ -42,7 +42,7 @@ final class RegionChanges {
         if (database.id() == DatabaseDescriptor.SYSTEM.id()) {
             throw SqlError.unsupported(
                             "a region of the database system",
-                            "Place a virtual cluster's system tables with ALTER RANGE default CONFIGURE ZONE.",
+                            "Place a virtual cluster's system tables with ALTER DATABASE system CONFIGURE ZONE.",
                             0)
                     .toException();
         }

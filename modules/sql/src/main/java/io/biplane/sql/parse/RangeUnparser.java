@@ -85,6 +85,7 @@ final class RangeUnparser {
                                 .map(table -> Unparser.table(table) + "@")
                                 .orElse("")
                         + Unparser.name(index.index().text());
+            case RangeStatement.OfNamedRange range -> "RANGE " + range.name();
             case RangeStatement.OfDatabase database ->
                 (database)
                         .name()

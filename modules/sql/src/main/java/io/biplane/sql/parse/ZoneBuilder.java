@@ -1,5 +1,6 @@
 package io.biplane.sql.parse;
 
+import io.biplane.sql.admin.ZonePort;
 import static io.biplane.sql.parse.RangeBuilder.expect;
 
 import io.biplane.sql.ast.Query;
@@ -17,9 +18,8 @@ import java.util.stream.Collectors;
 /** Zone statements from their parse trees. */
 @NullMarked
 final class ZoneBuilder {
-    /** Source: CockroachDB {@code zonepb.NamedZones}, apart from the default. */
-    private static final List<String> SYSTEM_ZONES =
-            List.of("liveness", "meta", "system", "tenants", "timeseries");
+    /** Named zones of CockroachDB whose ranges do not exist here. */
+    private static final List<String> ABSENT_ZONES = List.of("tenants", "timeseries");
 
     private ZoneBuilder() {}
 
@@ -73,10 +73,13 @@ final class ZoneBuilder {
             return Optional.empty();
         }
         Query.Name zone = Names.name(context.zone);
-        if (SYSTEM_ZONES.contains(zone.text())) {
+        if (ZonePort.ZoneId.ofNamedRange(zone.text()).isPresent()) {
+            return Optional.of(new RangeStatement.OfNamedRange(zone.text()));
+        }
+        if (ABSENT_ZONES.contains(zone.text())) {
             throw SqlError.unsupported(
                             "the zone of RANGE " + zone.text(),
-                            "The system's ranges have 5 replicas, spread over all localities.",
+                            "The named ranges are default, meta, liveness and system.",
                             zone.position())
                     .toException();
         }

@@ -329,11 +329,13 @@ record ObjectRules(
             case FingerprintStatement.FromTable from -> of(from.table()).require(user, SELECT);
             case ZoneStatement.Change change ->
                 change.target()
+                        .filter(target -> !(target instanceof RangeStatement.OfNamedRange))
                         .ifPresentOrElse(
                                 target -> of(target).require(user, ZONECONFIG, CREATE),
                                 () -> requireAdmin(statement));
             case ZoneStatement.ShowOne show ->
                 show.target()
+                        .filter(target -> !(target instanceof RangeStatement.OfNamedRange))
                         .ifPresentOrElse(
                                 target -> of(target).requireAny(user),
                                 () -> requireAdmin(statement));
@@ -404,6 +406,8 @@ record ObjectRules(
         return switch (target) {
             case RangeStatement.Relation relation ->
                 of(IndexNames.resolve(catalog, path, relation).table());
+            case RangeStatement.OfNamedRange range ->
+                throw new IllegalArgumentException("RANGE " + range.name() + " has no privileges");
             case RangeStatement.OfDatabase database -> {
                 Query.Name name = (database).name().orElse(new Query.Name(path.database(), 0));
                 yield Securable.of(current(TableNames.database(catalog, name)));

@@ -125,18 +125,9 @@ final class ZoneRunner {
                                         .map(IndexDescriptor::id)
                                         .orElse(KeyEncoding.PRIMARY_INDEX_ID));
             }
-            case RangeStatement.OfDatabase database -> {
-                Query.Name name = database.name().orElseThrow();
-                DatabaseDescriptor found = TableNames.database(catalog, name);
-                if (found.equals(DatabaseDescriptor.SYSTEM)) {
-                    throw SqlError.unsupported(
-                                    "a zone of the database system",
-                                    "A virtual cluster's system tables follow RANGE default.",
-                                    name.position())
-                            .toException();
-                }
-                yield ZoneId.of(found.id());
-            }
+            case RangeStatement.OfDatabase database ->
+                ZoneId.of(TableNames.database(catalog, database.name().orElseThrow()).id());
+            case RangeStatement.OfNamedRange range -> ZoneId.ofNamedRange(range.name()).orElseThrow();
         };
     }
 }

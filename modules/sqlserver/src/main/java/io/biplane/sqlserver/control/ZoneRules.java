@@ -42,7 +42,6 @@ final class ZoneRules {
     private ZoneRules() {}
 
     static void checkAccess(ZoneStatement statement, ServerView server) {
-        checkHasZones(server);
         if (statement.isChange()) {
             RangeRules.require(MAY_CONFIGURE, server);
         }
@@ -52,9 +51,9 @@ final class ZoneRules {
         if (server.tenant().isSystem() && server.zoneDefaults().isVirtualized()) {
             throw SqlError.of(
                             SqlState.INSUFFICIENT_PRIVILEGE,
-                            "the system virtual cluster has no zones")
+                            "the system virtual cluster has no zones for tables of its own")
                     .hint(
-                            "Connect to a virtual cluster, as with options=-ccluster=main. Each has its own zones.")
+                            "Connect to a virtual cluster, as with options=-ccluster=main. Each has its own zones. Here, only DATABASE system and RANGE meta, liveness and system have one.")
                     .toException();
         }
     }
@@ -82,18 +81,32 @@ final class ZoneRules {
                 throw invalid(each.equals(zone) ? problem : after.target(each) + ": " + problem);
             });
         }
+        checkSystemData(defaults.with(after.resolved(ZoneId.SYSTEM_DATABASE)));
         if (!zone.equals(ZoneId.DEFAULT)) {
             after.own(zone).tandemProblem().ifPresent(problem -> {
                 throw invalid(problem);
             });
         }
-        // Those that are in force stay valid when their last node has left.
-        List<Constraint> inForce = defaults.with(before.resolved(zone)).allConstraints();
-        defaults.with(after.zones().getOrDefault(zone, ZoneConfig.EMPTY)).allConstraints().stream()
+        checkNodes(
+                defaults.with(before.resolved(zone)),
+                after.zones().getOrDefault(zone, ZoneConfig.EMPTY),
+                defaults.with(after.resolved(zone)),
+                server);
+    }
+
+    /**
+     * Checks that there are nodes for new constraints. Those that are in force stay valid when
+     * their last node has left.
+     *
+     * @param own the fields of {@code after} that are not inherited
+     */
+    static void checkNodes(SpanConfig before, ZoneConfig own, SpanConfig after, ServerView server) {
+        List<Constraint> inForce = before.allConstraints();
+        server.zoneDefaults().config().with(own).allConstraints().stream()
                 .filter(constraint -> !inForce.contains(constraint))
                 .forEach(constraint -> checkConstraint(constraint, server));
-        List<Conjunction> applied = conjunctions(defaults.with(before.resolved(zone)));
-        conjunctions(defaults.with(after.resolved(zone))).stream()
+        List<Conjunction> applied = conjunctions(before);
+        conjunctions(after).stream()
                 .filter(conjunction -> !applied.contains(conjunction))
                 .forEach(conjunction -> checkTogether(conjunction, server));
     }
@@ -157,6 +170,14 @@ final class ZoneRules {
         assigned.sizeProblem(server.zoneDefaults().rangeMaxBytesMin()).ifPresent(problem -> {
             throw invalid(problem);
         });
+    }
+
+    /** Heartbeats and leases are written to system data, and cannot wait for a future time. */
+    static void checkSystemData(SpanConfig config) {
+        if (config.globalReads()) {
+            throw SqlError.unsupported("global_reads for system data", "Set it on a database or table of your own.", 0)
+                    .toException();
+        }
     }
 
     static SqlException invalid(String problem) {

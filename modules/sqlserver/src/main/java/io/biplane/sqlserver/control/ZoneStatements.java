@@ -1,5 +1,8 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.base.key.Key;
+import java.util.stream.Stream;
+import java.util.Map;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.settings.zone.SpanConfig;
@@ -36,12 +39,14 @@ final class ZoneStatements implements ZonePort {
     private final ControlContext context;
     private final ZoneTable table;
     private final ZoneStore store;
+    private final ControlPlaneZones controlPlane;
     private final SpanConfig defaults;
 
     ZoneStatements(ControlContext context) {
         this.context = context;
         this.table = new ZoneTable(context.server().tenant());
         this.store = new ZoneStore(context);
+        this.controlPlane = new ControlPlaneZones(context);
         this.defaults = context.server().zoneDefaults().config();
     }
 
@@ -57,21 +62,40 @@ final class ZoneStatements implements ZonePort {
     @Override
     public Promise<Unit> configure(
             ZoneId zone, List<Assignment> assignments, boolean isOverriding) {
+        Optional<ControlPlaneZones.Named> named = named(zone);
+        if (named.isPresent()) {
+            return controlPlane.change(named.get(), before -> assignments.isEmpty()
+                    ? ControlPlaneZones.INITIAL
+                    : before.with(assigned(assignments, false, defaults::value)));
+        }
         return change(
                 zone,
                 tree -> Optional.of(
                         assignments.isEmpty()
                                 ? ZoneConfig.EMPTY
-                                : assigned(tree, zone, assignments, isOverriding)));
+                                : tree.zones().getOrDefault(zone, ZoneConfig.EMPTY).with(assigned(
+                                        assignments,
+                                        !isOverriding && tree.isMultiRegion(zone),
+                                        field -> inherited(tree, zone, field)))));
     }
 
+    /** The control plane's zone with that id. Any other needs a cluster that has zones. */
+    private Optional<ControlPlaneZones.Named> named(ZoneId zone) {
+        Optional<ControlPlaneZones.Named> named = controlPlane.find(zone);
+        if (named.isEmpty()) {
+            ZoneRules.checkHasZones(context.server());
+        }
+        return named;
+    }
+
+    /** @param isProtected whether the fields that regions generate are refused */
     private ZoneConfig assigned(
-            ZoneTree tree, ZoneId zone, List<Assignment> assignments, boolean isOverriding) {
+            List<Assignment> assignments, boolean isProtected, Function<ZoneField, String> inherited) {
         ZoneConfig set = ZoneConfig.EMPTY;
         for (Assignment assignment : assignments) {
             ZoneField field = ZoneRules.field(assignment.field());
             int position = assignment.field().position();
-            if (!isOverriding && RegionZones.FIELDS.contains(field) && tree.isMultiRegion(zone)) {
+            if (isProtected && RegionZones.FIELDS.contains(field)) {
                 throw SqlError.of(
                                 SqlState.INVALID_PARAMETER_VALUE,
                                 "attempting to modify protected field \"" + field
@@ -89,7 +113,7 @@ final class ZoneStatements implements ZonePort {
             }
             try {
                 set = set.with(
-                        field, assignment.value().orElseGet(() -> inherited(tree, zone, field)));
+                        field, assignment.value().orElseGet(() -> inherited.apply(field)));
             } catch (IllegalArgumentException malformed) {
                 throw SqlError.of(
                                 SqlState.INVALID_PARAMETER_VALUE,
@@ -100,7 +124,7 @@ final class ZoneStatements implements ZonePort {
             }
         }
         ZoneRules.checkAssigned(set, context.server());
-        return tree.zones().getOrDefault(zone, ZoneConfig.EMPTY).with(set);
+        return set;
     }
 
     private String inherited(ZoneTree tree, ZoneId zone, ZoneField field) {
@@ -112,6 +136,10 @@ final class ZoneStatements implements ZonePort {
 
     @Override
     public Promise<Unit> discard(ZoneId zone) {
+        Optional<ControlPlaneZones.Named> named = named(zone);
+        if (named.isPresent()) {
+            return controlPlane.change(named.get(), _ -> ControlPlaneZones.INITIAL);
+        }
         if (zone.equals(ZoneId.DEFAULT)) {
             throw SqlError.of(SqlState.CHECK_VIOLATION, "cannot remove default zone")
                     .hint("Reset it with CONFIGURE ZONE USING DEFAULT.")
@@ -144,11 +172,25 @@ final class ZoneStatements implements ZonePort {
 
     @Override
     public Promise<Zone> effective(ZoneId zone, CatalogSnapshot catalog) {
+        Optional<ControlPlaneZones.Named> named = named(zone);
+        if (named.isPresent()) {
+            return controlPlane.read().map(records -> shown(named.get(), records));
+        }
         return tree(catalog).map(tree -> shown(tree, tree.nearest(zone), true));
     }
 
     @Override
     public Promise<List<Zone>> all(CatalogSnapshot catalog) {
+        if (!context.server().tenant().isSystem()) {
+            return ofTree(catalog);
+        }
+        Promise<List<Zone>> own = context.server().zoneDefaults().isVirtualized() ? Promise.ready(List.of()) : ofTree(catalog);
+        return own.flatMap(zones -> controlPlane.read().map(records -> Stream.concat(
+                        zones.stream(), ControlPlaneZones.ALL.stream().map(zone -> shown(zone, records)))
+                .toList()));
+    }
+
+    private Promise<List<Zone>> ofTree(CatalogSnapshot catalog) {
         return tree(catalog)
                 .map(tree -> tree.all().stream()
                         .map(zone -> shown(tree, zone, zone.equals(ZoneId.DEFAULT)))
@@ -159,6 +201,15 @@ final class ZoneStatements implements ZonePort {
         SpanConfig config = defaults.with(tree.resolved(zone));
         Collection<ZoneField> fields =
                 withInherited ? config.shownFields() : tree.own(zone).values().keySet();
+        return shown(tree.target(zone), config, fields);
+    }
+
+    private Zone shown(ControlPlaneZones.Named zone, Map<Key, ZoneConfig> records) {
+        SpanConfig config = defaults.with(records.getOrDefault(zone.start(), ControlPlaneZones.INITIAL));
+        return shown(zone.target(), config, config.shownFields());
+    }
+
+    private static Zone shown(String target, SpanConfig config, Collection<ZoneField> fields) {
         // The syntax of constraints has no single quotes.
         String assignments = fields.stream()
                 .map(field -> "\n\t" + field + " = "
@@ -166,7 +217,6 @@ final class ZoneStatements implements ZonePort {
                                 ? config.value(field)
                                 : "'" + config.value(field) + "'"))
                 .collect(Collectors.joining(","));
-        String target = tree.target(zone);
         return new Zone(
                 target,
                 "ALTER " + target + " CONFIGURE ZONE USING"

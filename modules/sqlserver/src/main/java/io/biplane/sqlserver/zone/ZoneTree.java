@@ -171,7 +171,7 @@ public final class ZoneTree {
     public SortedMap<Key, ZoneConfig> recordPerIndex(TenantId tenant) {
         ZoneConfig fallback = resolved(ZoneId.DEFAULT);
         TreeMap<Key, ZoneConfig> starts = new TreeMap<>();
-        starts.put(span(tenant).start(), fallback);
+        starts.put(span(tenant).start(), resolved(ZoneId.SYSTEM_DATABASE));
         long nextId = TenantKeys.FIRST_USER_TABLE_ID;
         // Keys after the last table follow its database, so that no border parts it from the next
         // one.
