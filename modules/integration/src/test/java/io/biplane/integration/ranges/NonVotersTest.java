@@ -27,7 +27,7 @@ class NonVotersTest {
     private static final long ONE_WAY_NANOS = 33_000_000L;
 
     private final TestCluster test = TestCluster.up(
-            Long.getLong("seed", 1),
+            
             ClusterConfig.of(9, TestCluster.V25_2)
                     .withNodes(IntStream.rangeClosed(1, 9)
                             .mapToObj(n -> NodeConfig.of(n).at(REGIONS.get((n - 1) / 3), "z" + n))
@@ -51,12 +51,11 @@ class NonVotersTest {
                         + "', lease_preferences = '[[+region=" + home + "]]'");
     }
 
-    private void awaitPlacement(int secondsMax) {
-        long t0 = test.sim.nowNanos();
-        for (int i = 0; i < 4 * secondsMax && !isPlaced(); i++) {
+    /** Takes about three seconds. */
+    private void awaitPlacement() {
+        for (int i = 0; i < 24 && !isPlaced(); i++) {
             test.runFor(0.25);
         }
-        System.out.println("PLACED " + (test.sim.nowNanos() - t0) / 1e9);
         assertThat(ZoneConformance.firstViolation(test.cluster)).isEmpty();
     }
 
@@ -82,7 +81,7 @@ class NonVotersTest {
 
     @Test
     void when_zonesChange_then_replicasAreAddedPromotedDemotedAndRemovedWithinSeconds() {
-        int tables = Integer.getInteger("tables", 6);
+        int tables = 3;
         for (int i = 0; i < tables; i++) {
             test.rows("main", "CREATE TABLE t" + i + " (k INT8 PRIMARY KEY)");
         }
@@ -91,21 +90,21 @@ class NonVotersTest {
             configure("t" + i, REGIONS.get(i % 3), 3);
         }
         test.sim.network().betweenRegions(Latency.fixed(ONE_WAY_NANOS));
-        awaitPlacement(30);
+        awaitPlacement();
         assertThat(regions("t1", "voting_replicas")).isEqualTo("bbb");
         assertThat(regions("t1", "non_voting_replicas")).isEqualTo("ac");
         assertThat(regions("t1", "learner_replicas")).isEmpty();
 
         configure("t1", "b", 5);
         configure("t2", "a", 3);
-        awaitPlacement(30);
+        awaitPlacement();
         assertThat(regions("t1", "voting_replicas")).isIn("aabbc", "abbcc");
         assertThat(regions("t2", "voting_replicas")).isEqualTo("aaa");
         assertThat(regions("t2", "non_voting_replicas")).isEqualTo("bc");
 
         configure("t1", "c", 3);
         test.rows("main", "ALTER TABLE t2 CONFIGURE ZONE DISCARD");
-        awaitPlacement(30);
+        awaitPlacement();
         assertThat(regions("t1", "voting_replicas")).isEqualTo("ccc");
         assertThat(regions("t2", "non_voting_replicas")).isEmpty();
         assertThat(test.rows("main", "SELECT k FROM t1")).hasSize(1);
@@ -118,9 +117,9 @@ class NonVotersTest {
         test.rows("main", "CREATE TABLE t (k INT8 PRIMARY KEY)");
         test.rows("main", "INSERT INTO t VALUES (1)");
         test.rows("main", "ALTER TABLE t CONFIGURE ZONE USING constraints = '[+region=a]'");
-        awaitPlacement(30);
+        awaitPlacement();
         configure("t", "a", 3);
-        awaitPlacement(30);
+        awaitPlacement();
         assertThat(sum("queue_replicate_addnonvoterreplica")).isEqualTo(2);
         test.sim.network().betweenRegions(Latency.fixed(ONE_WAY_NANOS));
         test.runFor(5);

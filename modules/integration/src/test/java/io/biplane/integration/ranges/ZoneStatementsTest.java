@@ -236,6 +236,37 @@ class ZoneStatementsTest {
     }
 
     @Test
+    void when_systemDataHasZones_then_eachRangeFollowsItsOwn() {
+        up();
+        main("ALTER RANGE default" + WEST, "ALTER DATABASE system" + EAST);
+        test.rows("system", "ALTER RANGE liveness" + WEST + ", num_replicas = 3");
+        test.rows("system", "ALTER RANGE meta" + EAST + ", num_replicas = 3");
+        awaitReplicas("main", "t", "{4,5,6}");
+        test.runUntil(() -> ZoneConformance.firstViolation(test.cluster).isEmpty(), 30);
+        test.runFor(2);
+
+        Span ofMain = TenantKeys.span(test.cluster.storedTables().tenantOf("main").orElseThrow());
+        assertThat(nodes(test.cluster.ranges(ofMain).getFirst())).containsExactly(1, 2, 3);
+        assertThat(nodes(test.cluster.metaRange())).containsExactly(1, 2, 3);
+        assertThat(nodes(test.cluster.livenessRange())).containsExactly(4, 5, 6);
+        assertThat(nodes(test.cluster.systemTablesRange())).hasSize(5);
+        assertThat(column("system", "SHOW ALL ZONE CONFIGURATIONS", "target"))
+                .containsExactly("DATABASE system", "RANGE meta", "RANGE system", "RANGE liveness");
+        assertThat(column("system", "SHOW ZONE CONFIGURATION FROM RANGE liveness", "raw_config_sql").getFirst())
+                .contains("num_replicas = 3", "[+region=west]");
+
+        test.rows("system", "ALTER RANGE liveness CONFIGURE ZONE DISCARD");
+        test.rows("system", "ALTER DATABASE system CONFIGURE ZONE USING num_replicas = 3");
+        test.runUntil(() -> nodes(test.cluster.livenessRange()).size() == 5
+                && nodes(test.cluster.systemTablesRange()).size() == 3, 30);
+        assertThat(test.error("system", "ALTER RANGE meta CONFIGURE ZONE USING num_replicas = 2")).startsWith("23514");
+    }
+
+    private static List<Integer> nodes(RangeDescriptor range) {
+        return range.replicas().stream().map(replica -> replica.node().value()).sorted().toList();
+    }
+
+    @Test
     void when_nothingIsVirtualized_then_zonesMoveTheTablesAndNotTheSystemsRanges() {
         up(ClusterConfig::unvirtualized);
         test.rows("system", "CREATE TABLE t (k INT8 PRIMARY KEY)");
@@ -322,11 +353,12 @@ class ZoneStatementsTest {
                 ALTER RANGE default ZONE num_replicas = 5, constraints = '{+region=west: 3, +region=east: 2}' | 23514 TABLE defaultdb.public.t:
                 ALTER RANGE default ZONE num_replicas = COPY FROM PARENT | 23514 no parent
                 ALTER RANGE default CONFIGURE ZONE DISCARD             | 23514 cannot remove default zone
-                ALTER RANGE meta ZONE num_replicas = 3                 | 0A000 RANGE meta
+                ALTER RANGE meta ZONE num_replicas = 3                 | 42501 only the system virtual cluster
+                ALTER RANGE timeseries ZONE num_replicas = 3           | 0A000 RANGE timeseries
                 ALTER RANGE other ZONE num_replicas = 3                | 42704 not a built-in zone
                 ALTER TABLE absent ZONE num_replicas = 3               | 42P01 absent
                 ALTER DATABASE absent ZONE num_replicas = 3            | 3D000 absent
-                ALTER DATABASE system ZONE num_replicas = 3            | 0A000 system
+                ALTER DATABASE system ZONE global_reads = true         | 0A000 global_reads for system data
                 ALTER RANGE ID RELOCATE LEASE TO 9                     | XXUUU error looking up store 9
                 ALTER RANGE ID RELOCATE FROM 9 TO 1                    | XXUUU error looking up store 9
                 ALTER RANGE ID RELOCATE FROM 1 TO 1                    | XXUUU to itself

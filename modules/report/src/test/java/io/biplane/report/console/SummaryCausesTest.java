@@ -75,6 +75,30 @@ class SummaryCausesTest {
     }
 
     @Test
+    void when_onlyTheSystemTablesAreLostWithARegion_then_clientsFailUntilTheyHaveTheirOwnZone() throws Exception {
+        String scenario = """
+                clusters:
+                  e:
+                    nodes: 3
+                    regions: [a, b, c]
+                    storage: heap
+                    zone_configs:
+                      main: { num_replicas: 1, constraints: "[+region=a]" }
+                      main.kv: { num_replicas: 3, constraints: "[]" }
+                load: { kv: { workload: kv, clients: 2, rate: 1/s, timeout: 8s } }
+                timeline:
+                  - { at: 0s, sql: { virtual_cluster: main, statement: "%s" } }
+                  - { at: 5s, kill: region(a) }
+                horizon: 55s
+                """;
+        assertThat(summary(run(scenario.formatted("SELECT 1"))))
+                .contains("main.kv/1 kept its quorum, but main.system did not", "sql_instances");
+
+        String spread = "ALTER DATABASE system CONFIGURE ZONE USING num_replicas = 3, constraints = '[]'";
+        assertThat(summary(run(scenario.formatted(spread)))).doesNotContain("main.system", "no answer within");
+    }
+
+    @Test
     void when_aStreamIsCanceled_then_itsLagGrowsAndTheSummarySaysWhy() throws Exception {
         RunResult result = run(STREAM + """
                 timeline:

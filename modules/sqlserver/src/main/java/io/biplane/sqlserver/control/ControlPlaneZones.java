@@ -77,7 +77,8 @@ final class ControlPlaneZones {
     Promise<Unit> change(Named zone, UnaryOperator<ZoneConfig> next) {
         return Transactions.run(context.kv(), transaction -> stored(transaction).then(stored -> {
                     NavigableMap<Key, ZoneConfig> records = complete(stored);
-                    records.compute(zone.start(), (_, before) -> checked(before, next.apply(before)));
+                    ZoneConfig before = at(records, zone.start());
+records.put(zone.start(), checked(before, next.apply(before)));
                     records.forEach((start, config) -> {
                         if (!config.equals(stored.get(start))) {
                             transaction.put(SpanConfigKeys.record(start), config.bytes());
