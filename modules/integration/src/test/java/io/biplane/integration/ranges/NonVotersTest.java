@@ -26,13 +26,11 @@ class NonVotersTest {
     private static final List<String> REGIONS = List.of("a", "b", "c");
     private static final long ONE_WAY_NANOS = 33_000_000L;
 
-    private final TestCluster test = TestCluster.up(
-            
-            ClusterConfig.of(9, TestCluster.V25_2)
-                    .withNodes(IntStream.rangeClosed(1, 9)
-                            .mapToObj(n -> NodeConfig.of(n).at(REGIONS.get((n - 1) / 3), "z" + n))
-                            .toList())
-                    .with(VirtualClusterConfig.of("main", 1)));
+    private final TestCluster test = TestCluster.up(ClusterConfig.of(9, TestCluster.V25_2)
+            .withNodes(IntStream.rangeClosed(1, 9)
+                    .mapToObj(n -> NodeConfig.of(n).at(REGIONS.get((n - 1) / 3), "z" + n))
+                    .toList())
+            .with(VirtualClusterConfig.of("main", 1)));
 
     private final MetricRegistry metrics = MetricRegistry.watch(test.cluster);
 
@@ -64,6 +62,14 @@ class NonVotersTest {
                 && ZoneConformance.firstViolation(test.cluster).isEmpty();
     }
 
+    /** SHOW RANGES reads the addressing records, which follow a change a moment later. */
+    private void awaitShown(String table, String column, String... anyOf) {
+        for (int i = 0; i < 8 && !List.of(anyOf).contains(regions(table, column)); i++) {
+            test.runFor(0.25);
+        }
+        assertThat(regions(table, column)).isIn(List.of(anyOf));
+    }
+
     /** The regions of the nodes in a column of SHOW RANGES, such as {@code aab}. */
     private String regions(String table, String column) {
         StatementResult result = test.sql("main", "SHOW RANGES FROM TABLE " + table);
@@ -91,22 +97,22 @@ class NonVotersTest {
         }
         test.sim.network().betweenRegions(Latency.fixed(ONE_WAY_NANOS));
         awaitPlacement();
-        assertThat(regions("t1", "voting_replicas")).isEqualTo("bbb");
-        assertThat(regions("t1", "non_voting_replicas")).isEqualTo("ac");
-        assertThat(regions("t1", "learner_replicas")).isEmpty();
+        awaitShown("t1", "voting_replicas", "bbb");
+        awaitShown("t1", "non_voting_replicas", "ac");
+        awaitShown("t1", "learner_replicas", "");
 
         configure("t1", "b", 5);
         configure("t2", "a", 3);
         awaitPlacement();
-        assertThat(regions("t1", "voting_replicas")).isIn("aabbc", "abbcc");
-        assertThat(regions("t2", "voting_replicas")).isEqualTo("aaa");
-        assertThat(regions("t2", "non_voting_replicas")).isEqualTo("bc");
+        awaitShown("t1", "voting_replicas", "aabbc", "abbcc");
+        awaitShown("t2", "voting_replicas", "aaa");
+        awaitShown("t2", "non_voting_replicas", "bc");
 
         configure("t1", "c", 3);
         test.rows("main", "ALTER TABLE t2 CONFIGURE ZONE DISCARD");
         awaitPlacement();
-        assertThat(regions("t1", "voting_replicas")).isEqualTo("ccc");
-        assertThat(regions("t2", "non_voting_replicas")).isEmpty();
+        awaitShown("t1", "voting_replicas", "ccc");
+        awaitShown("t2", "non_voting_replicas", "");
         assertThat(test.rows("main", "SELECT k FROM t1")).hasSize(1);
         assertThat(List.of("removenonvoterreplica", "nonvoterpromotions", "voterdemotions"))
                 .allSatisfy(name -> assertThat(sum("queue_replicate_" + name)).isPositive());

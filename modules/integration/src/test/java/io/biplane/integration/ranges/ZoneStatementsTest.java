@@ -245,25 +245,33 @@ class ZoneStatementsTest {
         test.runUntil(() -> ZoneConformance.firstViolation(test.cluster).isEmpty(), 30);
         test.runFor(2);
 
-        Span ofMain = TenantKeys.span(test.cluster.storedTables().tenantOf("main").orElseThrow());
+        Span ofMain =
+                TenantKeys.span(test.cluster.storedTables().tenantOf("main").orElseThrow());
         assertThat(nodes(test.cluster.ranges(ofMain).getFirst())).containsExactly(1, 2, 3);
         assertThat(nodes(test.cluster.metaRange())).containsExactly(1, 2, 3);
         assertThat(nodes(test.cluster.livenessRange())).containsExactly(4, 5, 6);
         assertThat(nodes(test.cluster.systemTablesRange())).hasSize(5);
         assertThat(column("system", "SHOW ALL ZONE CONFIGURATIONS", "target"))
                 .containsExactly("DATABASE system", "RANGE meta", "RANGE system", "RANGE liveness");
-        assertThat(column("system", "SHOW ZONE CONFIGURATION FROM RANGE liveness", "raw_config_sql").getFirst())
+        assertThat(column("system", "SHOW ZONE CONFIGURATION FROM RANGE liveness", "raw_config_sql")
+                        .getFirst())
                 .contains("num_replicas = 3", "[+region=west]");
 
         test.rows("system", "ALTER RANGE liveness CONFIGURE ZONE DISCARD");
         test.rows("system", "ALTER DATABASE system CONFIGURE ZONE USING num_replicas = 3");
-        test.runUntil(() -> nodes(test.cluster.livenessRange()).size() == 5
-                && nodes(test.cluster.systemTablesRange()).size() == 3, 30);
-        assertThat(test.error("system", "ALTER RANGE meta CONFIGURE ZONE USING num_replicas = 2")).startsWith("23514");
+        test.runUntil(
+                () -> nodes(test.cluster.livenessRange()).size() == 5
+                        && nodes(test.cluster.systemTablesRange()).size() == 3,
+                30);
+        assertThat(test.error("system", "ALTER RANGE meta CONFIGURE ZONE USING num_replicas = 2"))
+                .startsWith("23514");
     }
 
     private static List<Integer> nodes(RangeDescriptor range) {
-        return range.replicas().stream().map(replica -> replica.node().value()).sorted().toList();
+        return range.replicas().stream()
+                .map(replica -> replica.node().value())
+                .sorted()
+                .toList();
     }
 
     @Test

@@ -160,7 +160,8 @@ final class SystemRows {
         TreeMap<ZonePort.ZoneId, ZoneConfig> zones = new TreeMap<>();
         metadata.zones().forEach((zone, config) -> {
             Long object = ids.get(zone.object());
-            if (zone.equals(ZonePort.ZoneId.DEFAULT) || zone.equals(ZonePort.ZoneId.SYSTEM_DATABASE)) {
+            if (zone.equals(ZonePort.ZoneId.DEFAULT)
+                    || zone.equals(ZonePort.ZoneId.SYSTEM_DATABASE)) {
                 zones.put(zone, config);
             } else if (object != null) {
                 zones.put(new ZonePort.ZoneId(object, zone.index()), config);

@@ -182,7 +182,8 @@ public final class ShortSummary {
                     .ifPresent(text ->
                             all.add(new Ranked(true, Long.MAX_VALUE, prefix(variant) + text)));
             LostQuorums.ofSystemData(variant)
-                    .forEach(text -> all.add(new Ranked(true, Long.MAX_VALUE, prefix(variant) + text)));
+                    .forEach(text ->
+                            all.add(new Ranked(true, Long.MAX_VALUE, prefix(variant) + text)));
             for (ErrorTotal error : variant.traffic().errors()) {
                 all.add(new Ranked(true, error.count(), prefix(variant) + error.line()));
             }

@@ -1,23 +1,24 @@
 package io.biplane.report.outline;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.Objects;
-import java.util.Comparator;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.detail.Outage;
 import io.biplane.testbed.result.Lane;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Names the ranges that had no quorum while clients had an outage. */
 @NullMarked
 public final class LostQuorums {
     /** With two clusters, the cluster's name comes first. */
-    private static final Pattern CONTROL_RANGE = Pattern.compile("([^.]+\\.)?system\\.(meta|liveness|tables)");
+    private static final Pattern CONTROL_RANGE =
+            Pattern.compile("([^.]+\\.)?system\\.(meta|liveness|tables)");
 
     private static final String SYSTEM_SUFFIX = ".system";
 
@@ -55,27 +56,39 @@ public final class LostQuorums {
         if (control.matches()) {
             String cluster = Objects.requireNonNullElse(control.group(1), "");
             String part = control.group(2);
-            return line(range, kept, cluster, switch (part) {
-                case "meta" -> "the addresses of all ranges";
-                case "liveness" -> "the liveness records of all nodes";
-                default -> "the control plane's tables (tenants, settings, span_configurations)";
-            }, (part.equals("tables") ? "DATABASE system" : "RANGE " + part) + " in the system virtual cluster");
+            return line(
+                    range,
+                    kept,
+                    cluster,
+                    switch (part) {
+                        case "meta" -> "the addresses of all ranges";
+                        case "liveness" -> "the liveness records of all nodes";
+                        default ->
+                            "the control plane's tables (tenants, settings, span_configurations)";
+                    },
+                    (part.equals("tables") ? "DATABASE system" : "RANGE " + part)
+                            + " in the system virtual cluster");
         }
         if (!range.endsWith(SYSTEM_SUFFIX)) {
             return Optional.empty();
         }
         String owner = range.substring(0, range.length() - SYSTEM_SUFFIX.length());
-        return line(range, kept, owner + ".",
-                "the system tables of " + owner + " (descriptor, users, settings, sql_instances, jobs)",
+        return line(
+                range,
+                kept,
+                owner + ".",
+                "the system tables of " + owner
+                        + " (descriptor, users, settings, sql_instances, jobs)",
                 "DATABASE system in " + owner);
     }
 
-    private static Optional<String> line(String range, List<String> kept, String prefix, String content, String zone) {
+    private static Optional<String> line(
+            String range, List<String> kept, String prefix, String content, String zone) {
         return kept.stream()
                 .filter(table -> table.startsWith(prefix))
                 .min(Comparator.naturalOrder())
-                .map(table -> table + " kept its quorum, but " + range + " did not. It holds " + content
-                        + ". Spread it with the zone of " + zone + ".");
+                .map(table -> table + " kept its quorum, but " + range + " did not. It holds "
+                        + content + ". Spread it with the zone of " + zone + ".");
     }
 
     private static List<Lane> lost(VariantResult variant) {

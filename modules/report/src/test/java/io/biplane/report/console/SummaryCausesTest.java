@@ -75,7 +75,8 @@ class SummaryCausesTest {
     }
 
     @Test
-    void when_onlyTheSystemTablesAreLostWithARegion_then_clientsFailUntilTheyHaveTheirOwnZone() throws Exception {
+    void when_onlyTheSystemTablesAreLostWithARegion_then_clientsFailUntilTheyHaveTheirOwnZone()
+            throws Exception {
         String scenario = """
                 clusters:
                   e:
@@ -94,8 +95,10 @@ class SummaryCausesTest {
         assertThat(summary(run(scenario.formatted("SELECT 1"))))
                 .contains("main.kv/1 kept its quorum, but main.system did not", "sql_instances");
 
-        String spread = "ALTER DATABASE system CONFIGURE ZONE USING num_replicas = 3, constraints = '[]'";
-        assertThat(summary(run(scenario.formatted(spread)))).doesNotContain("main.system", "no answer within");
+        String spread =
+                "ALTER DATABASE system CONFIGURE ZONE USING num_replicas = 3, constraints = '[]'";
+        assertThat(summary(run(scenario.formatted(spread))))
+                .doesNotContain("main.system", "no answer within");
     }
 
     @Test

@@ -1,9 +1,9 @@
 package io.biplane.sql.admin;
 
-import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.base.async.Promise;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.types.SqlType;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,8 @@
 package io.biplane.sql.parse;
 
-import io.biplane.sql.admin.ZonePort;
 import static io.biplane.sql.parse.RangeBuilder.expect;
 
+import io.biplane.sql.admin.ZonePort;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.ZoneStatement;

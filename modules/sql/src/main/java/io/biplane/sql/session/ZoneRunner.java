@@ -10,10 +10,8 @@ import io.biplane.sql.ast.ZoneStatement;
 import io.biplane.sql.bind.IndexNames;
 import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.CatalogSnapshot;
-import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.SearchPath;
-import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.StatementBounds;
@@ -126,8 +124,10 @@ final class ZoneRunner {
                                         .orElse(KeyEncoding.PRIMARY_INDEX_ID));
             }
             case RangeStatement.OfDatabase database ->
-                ZoneId.of(TableNames.database(catalog, database.name().orElseThrow()).id());
-            case RangeStatement.OfNamedRange range -> ZoneId.ofNamedRange(range.name()).orElseThrow();
+                ZoneId.of(TableNames.database(catalog, database.name().orElseThrow())
+                        .id());
+            case RangeStatement.OfNamedRange range ->
+                ZoneId.ofNamedRange(range.name()).orElseThrow();
         };
     }
 }

@@ -56,13 +56,16 @@ final class ControlPlaneZones {
 
     /** Empty for a zone of {@code system.zones}. Throws if only the operator may name it. */
     Optional<Named> find(ZoneId zone) {
-        Optional<Named> named = ALL.stream().filter(each -> each.id().equals(zone)).findFirst();
+        Optional<Named> named =
+                ALL.stream().filter(each -> each.id().equals(zone)).findFirst();
         if (context.server().tenant().isSystem()) {
             return named;
         }
         if (named.isPresent() && !zone.equals(ZoneId.SYSTEM_DATABASE)) {
-            throw SqlError.of(SqlState.INSUFFICIENT_PRIVILEGE,
-                            "only the system virtual cluster has the zone of " + named.get().target())
+            throw SqlError.of(
+                            SqlState.INSUFFICIENT_PRIVILEGE,
+                            "only the system virtual cluster has the zone of "
+                                    + named.get().target())
                     .hint("Connect with options=-ccluster=system.")
                     .toException();
         }
@@ -75,18 +78,22 @@ final class ControlPlaneZones {
     }
 
     Promise<Unit> change(Named zone, UnaryOperator<ZoneConfig> next) {
-        return Transactions.run(context.kv(), transaction -> stored(transaction).then(stored -> {
-                    NavigableMap<Key, ZoneConfig> records = complete(stored);
-                    ZoneConfig before = at(records, zone.start());
-records.put(zone.start(), checked(before, next.apply(before)));
-                    records.forEach((start, config) -> {
-                        if (!config.equals(stored.get(start))) {
-                            transaction.put(SpanConfigKeys.record(start), config.bytes());
-                        }
-                    });
-                }))
+        return Transactions.run(
+                        context.kv(),
+                        transaction -> stored(transaction).then(stored -> {
+                            NavigableMap<Key, ZoneConfig> records = complete(stored);
+                            ZoneConfig before = at(records, zone.start());
+                            records.put(zone.start(), checked(before, next.apply(before)));
+                            records.forEach((start, config) -> {
+                                if (!config.equals(stored.get(start))) {
+                                    transaction.put(SpanConfigKeys.record(start), config.bytes());
+                                }
+                            });
+                        }))
                 // Idle nodes poll the records less often until they are notified.
-                .then(_ -> context.coordinator().ask(CoordinatorPort.RefreshOwn.INSTANCE).detach())
+                .then(_ -> context.coordinator()
+                        .ask(CoordinatorPort.RefreshOwn.INSTANCE)
+                        .detach())
                 .unit();
     }
 
@@ -101,10 +108,12 @@ records.put(zone.start(), checked(before, next.apply(before)));
     }
 
     private static Promise<NavigableMap<Key, ZoneConfig>> stored(KvTransaction transaction) {
-        Span records = new Span(SpanConfigKeys.record(Key.MIN), SpanConfigKeys.record(USER_TABLES.next()));
+        Span records =
+                new Span(SpanConfigKeys.record(Key.MIN), SpanConfigKeys.record(USER_TABLES.next()));
         return Transactions.scan(transaction, records).map(rows -> {
             NavigableMap<Key, ZoneConfig> stored = new TreeMap<>();
-            rows.forEach(row -> stored.put(SpanConfigKeys.start(row.key()), ZoneConfig.read(row.value())));
+            rows.forEach(row ->
+                    stored.put(SpanConfigKeys.start(row.key()), ZoneConfig.read(row.value())));
             return stored;
         });
     }
@@ -123,6 +132,8 @@ records.put(zone.start(), checked(before, next.apply(before)));
     }
 
     private static ZoneConfig at(NavigableMap<Key, ZoneConfig> records, Key key) {
-        return Optional.ofNullable(records.floorEntry(key)).map(Map.Entry::getValue).orElse(INITIAL);
+        return Optional.ofNullable(records.floorEntry(key))
+                .map(Map.Entry::getValue)
+                .orElse(INITIAL);
     }
 }

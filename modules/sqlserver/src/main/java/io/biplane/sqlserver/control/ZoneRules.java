@@ -175,7 +175,10 @@ final class ZoneRules {
     /** Heartbeats and leases are written to system data, and cannot wait for a future time. */
     static void checkSystemData(SpanConfig config) {
         if (config.globalReads()) {
-            throw SqlError.unsupported("global_reads for system data", "Set it on a database or table of your own.", 0)
+            throw SqlError.unsupported(
+                            "global_reads for system data",
+                            "Set it on a database or table of your own.",
+                            0)
                     .toException();
         }
     }

@@ -1,10 +1,8 @@
 package io.biplane.sqlserver.control;
 
-import io.biplane.base.key.Key;
-import java.util.stream.Stream;
-import java.util.Map;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
+import io.biplane.base.key.Key;
 import io.biplane.settings.zone.SpanConfig;
 import io.biplane.settings.zone.ZoneConfig;
 import io.biplane.settings.zone.ZoneField;
@@ -26,9 +24,11 @@ import org.jspecify.annotations.NullMarked;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads and writes {@code system.zones} for a session. A change is done when its row is written;
@@ -64,19 +64,23 @@ final class ZoneStatements implements ZonePort {
             ZoneId zone, List<Assignment> assignments, boolean isOverriding) {
         Optional<ControlPlaneZones.Named> named = named(zone);
         if (named.isPresent()) {
-            return controlPlane.change(named.get(), before -> assignments.isEmpty()
-                    ? ControlPlaneZones.INITIAL
-                    : before.with(assigned(assignments, false, defaults::value)));
+            return controlPlane.change(
+                    named.get(),
+                    before -> assignments.isEmpty()
+                            ? ControlPlaneZones.INITIAL
+                            : before.with(assigned(assignments, false, defaults::value)));
         }
         return change(
                 zone,
                 tree -> Optional.of(
                         assignments.isEmpty()
                                 ? ZoneConfig.EMPTY
-                                : tree.zones().getOrDefault(zone, ZoneConfig.EMPTY).with(assigned(
-                                        assignments,
-                                        !isOverriding && tree.isMultiRegion(zone),
-                                        field -> inherited(tree, zone, field)))));
+                                : tree.zones()
+                                        .getOrDefault(zone, ZoneConfig.EMPTY)
+                                        .with(assigned(
+                                                assignments,
+                                                !isOverriding && tree.isMultiRegion(zone),
+                                                field -> inherited(tree, zone, field)))));
     }
 
     /** The control plane's zone with that id. Any other needs a cluster that has zones. */
@@ -90,7 +94,9 @@ final class ZoneStatements implements ZonePort {
 
     /** @param isProtected whether the fields that regions generate are refused */
     private ZoneConfig assigned(
-            List<Assignment> assignments, boolean isProtected, Function<ZoneField, String> inherited) {
+            List<Assignment> assignments,
+            boolean isProtected,
+            Function<ZoneField, String> inherited) {
         ZoneConfig set = ZoneConfig.EMPTY;
         for (Assignment assignment : assignments) {
             ZoneField field = ZoneRules.field(assignment.field());
@@ -112,8 +118,7 @@ final class ZoneStatements implements ZonePort {
                         position);
             }
             try {
-                set = set.with(
-                        field, assignment.value().orElseGet(() -> inherited.apply(field)));
+                set = set.with(field, assignment.value().orElseGet(() -> inherited.apply(field)));
             } catch (IllegalArgumentException malformed) {
                 throw SqlError.of(
                                 SqlState.INVALID_PARAMETER_VALUE,
@@ -184,10 +189,15 @@ final class ZoneStatements implements ZonePort {
         if (!context.server().tenant().isSystem()) {
             return ofTree(catalog);
         }
-        Promise<List<Zone>> own = context.server().zoneDefaults().isVirtualized() ? Promise.ready(List.of()) : ofTree(catalog);
-        return own.flatMap(zones -> controlPlane.read().map(records -> Stream.concat(
-                        zones.stream(), ControlPlaneZones.ALL.stream().map(zone -> shown(zone, records)))
-                .toList()));
+        Promise<List<Zone>> own = context.server().zoneDefaults().isVirtualized()
+                ? Promise.ready(List.of())
+                : ofTree(catalog);
+        return own.flatMap(zones -> controlPlane
+                .read()
+                .map(records -> Stream.concat(
+                                zones.stream(),
+                                ControlPlaneZones.ALL.stream().map(zone -> shown(zone, records)))
+                        .toList()));
     }
 
     private Promise<List<Zone>> ofTree(CatalogSnapshot catalog) {
@@ -205,7 +215,8 @@ final class ZoneStatements implements ZonePort {
     }
 
     private Zone shown(ControlPlaneZones.Named zone, Map<Key, ZoneConfig> records) {
-        SpanConfig config = defaults.with(records.getOrDefault(zone.start(), ControlPlaneZones.INITIAL));
+        SpanConfig config =
+                defaults.with(records.getOrDefault(zone.start(), ControlPlaneZones.INITIAL));
         return shown(zone.target(), config, config.shownFields());
     }
 
