@@ -200,6 +200,30 @@ class ConflictsTest {
         assertThat(cluster.await(orphan)).startsWith("23503");
     }
 
+    /** Source: "read-committed", Locking reads. */
+    @Test
+    void when_readCommittedReferencesAnUncommittedParent_then_itWaitsForTheOutcome() {
+        for (String begin : List.of("BEGIN", READ_COMMITTED)) {
+            for (String end : List.of("COMMIT", "ROLLBACK")) {
+                a.run("DELETE FROM parent WHERE k = 9", begin, "INSERT INTO parent VALUES (9, 0)");
+                b.run(
+                        READ_COMMITTED,
+                        "SELECT v FROM t WHERE k = 1",
+                        "UPDATE t SET v = 0 WHERE k = 1");
+                Supplier<String> child =
+                        b.start("INSERT INTO child SELECT v, 9 FROM t WHERE k = 2");
+                assertThat(child.get()).as(begin).isEqualTo(WAITING);
+
+                a.run("SELECT pg_sleep(0.6)", end); // beyond the uncertainty interval
+
+                assertThat(cluster.await(child))
+                        .as(begin + " " + end)
+                        .startsWith(end.equals("COMMIT") ? "INSERT 0 1" : "23503");
+                b.run("ROLLBACK");
+            }
+        }
+    }
+
     /** The child's writer takes no lock on the parent, and the remover's search passes its row. */
     @Test
     void when_readCommittedDeletesTheParentOfASerializableChild_then_theChildFails() {

@@ -8,6 +8,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import java.util.List;
+
 /**
  * A write on a node whose clock a transaction has seen is not uncertain, unless its lease has
  * moved.
@@ -50,6 +52,22 @@ class ObservedTimestampsTest {
         assertThat(reader.run("SELECT v FROM t WHERE k > 1")).isEqualTo("[[20], [30]]");
         assertThat(reader.result("SELECT v FROM t WHERE k = 1"))
                 .contains("40001", "ReadWithinUncertaintyIntervalError");
+    }
+
+    @Test
+    void a_read_is_repeatable_on_every_node_that_was_visited() {
+        for (String read : List.of(
+                "SELECT v FROM t WHERE k = 2",
+                "SELECT v FROM t WHERE k IN (1, 2)",
+                "SELECT v FROM t")) {
+            for (String first : List.of(
+                    "SELECT v FROM t WHERE k = 1", "SET distsql = off", "SET distsql = always")) {
+                String rows = reader.run(first, read);
+                writer.run("UPDATE t SET v = v + 1");
+                assertThat(reader.result(read)).as(first + "; " + read).isEqualTo(rows);
+                reader.run("COMMIT", "RESET distsql", "BEGIN");
+            }
+        }
     }
 
     @Test

@@ -30,13 +30,17 @@ class UncertaintyTest {
         run(reader, "CREATE TABLE t (k INT8 PRIMARY KEY, v INT8)");
         run(writer, "INSERT INTO t VALUES (-1, 0)");
         run(writer, "INSERT INTO t VALUES (1, 0), (2, 0)");
-        beginUnobserved();
+        run(reader, "BEGIN");
     }
 
-    private void beginUnobserved() {
-        run(reader, "BEGIN");
-        // A first read of two ranges observes no leaseholder's clock.
-        run(reader, "SELECT v FROM t WHERE k IN (-100, 100)");
+    /** Writes under an earlier lease stay uncertain, whichever clocks the reader has seen. */
+    private void write(String sql) {
+        run(writer, sql);
+        Object range =
+                test.sql("main", "SHOW RANGES FROM TABLE t").rows().getLast().value(2);
+        for (int node = 1; node <= 2; node++) {
+            test.rows("system", "ALTER RANGE " + range + " RELOCATE LEASE TO " + node);
+        }
     }
 
     @AfterEach
@@ -57,7 +61,7 @@ class UncertaintyTest {
     @Test
     void when_allThatWasReadIsUnchanged_then_theTransactionMovesUpAndSeesTheRow() {
         run(reader, "SELECT v FROM t WHERE k IN (-1, 1)");
-        run(writer, "UPDATE t SET v = 7 WHERE k = 2");
+        write("UPDATE t SET v = 7 WHERE k = 2");
         assertThat(run(reader, "SELECT v FROM t WHERE k = 2")).isEqualTo("[[7]]");
         run(reader, "COMMIT");
     }
@@ -65,7 +69,7 @@ class UncertaintyTest {
     @Test
     void when_itHasMovedUp_then_itsCommitIsCheckedFromThereOn() {
         run(reader, "SELECT v FROM t WHERE k = 1");
-        run(writer, "UPDATE t SET v = 7 WHERE k = 2");
+        write("UPDATE t SET v = 7 WHERE k = 2");
         run(reader, "UPDATE t SET v = v + 1 WHERE k = 2");
         run(reader, "COMMIT");
         assertThat(run(writer, "SELECT v FROM t WHERE k = 2")).isEqualTo("[[8]]");
@@ -74,8 +78,8 @@ class UncertaintyTest {
     @Test
     void when_aRowThatWasReadHasChangedToo_then_theTransactionHasToStartAgain() {
         run(reader, "SELECT v FROM t WHERE k = -1");
-        run(writer, "UPDATE t SET v = 7 WHERE k = -1");
-        run(writer, "UPDATE t SET v = 7 WHERE k = 2");
+        write("UPDATE t SET v = 7 WHERE k = -1");
+        write("UPDATE t SET v = 7 WHERE k = 2");
         assertThat(refusal("SELECT v FROM t WHERE k = 2"))
                 .contains("40001", "ReadWithinUncertaintyIntervalError");
     }
@@ -84,8 +88,8 @@ class UncertaintyTest {
     @Test
     void when_aRowThatWasReadChangesAfterTheNewReadTimestamp_then_theRefreshSucceeds() {
         run(reader, "SELECT v FROM t WHERE k = 1");
-        run(writer, "UPDATE t SET v = 7 WHERE k = 2");
-        run(writer, "UPDATE t SET v = 7 WHERE k = 1");
+        write("UPDATE t SET v = 7 WHERE k = 2");
+        write("UPDATE t SET v = 7 WHERE k = 1");
         assertThat(run(reader, "SELECT v FROM t WHERE k = 2")).isEqualTo("[[7]]");
         run(reader, "COMMIT");
     }
@@ -93,8 +97,8 @@ class UncertaintyTest {
     @Test
     void when_suchATransactionIsPushed_then_itsCommitStillFindsTheLaterChange() {
         run(reader, "SELECT v FROM t WHERE k = 1");
-        run(writer, "UPDATE t SET v = 7 WHERE k = 2");
-        run(writer, "UPDATE t SET v = 7 WHERE k = 1");
+        write("UPDATE t SET v = 7 WHERE k = 2");
+        write("UPDATE t SET v = 7 WHERE k = 1");
         run(reader, "SELECT v FROM t WHERE k = 2");
         // A later read of the row pushes its writer past the change of row 1.
         run(writer, "SELECT v FROM t WHERE k = 2");
@@ -106,7 +110,7 @@ class UncertaintyTest {
     void when_aRowHasComeIntoASpanThatWasRead_then_theTransactionHasToStartAgain() {
         run(reader, "SELECT v FROM t WHERE k < 2");
         run(writer, "INSERT INTO t VALUES (0, 7)");
-        run(writer, "UPDATE t SET v = 7 WHERE k = 2");
+        write("UPDATE t SET v = 7 WHERE k = 2");
         assertThat(refusal("SELECT v FROM t WHERE k = 2")).contains("40001");
     }
 
@@ -114,10 +118,10 @@ class UncertaintyTest {
     void when_aRowIsWrittenBehindTheInterval_then_itStaysUnseenThoughTheTransactionHasMovedUp() {
         run(reader, "SELECT v FROM t WHERE k = -1");
         test.runFor(0.3);
-        run(writer, "UPDATE t SET v = 7 WHERE k = 2");
+        write("UPDATE t SET v = 7 WHERE k = 2");
         assertThat(run(reader, "SELECT v FROM t WHERE k = 2")).isEqualTo("[[7]]");
         test.runFor(0.3);
-        run(writer, "UPDATE t SET v = 7 WHERE k = 1");
+        write("UPDATE t SET v = 7 WHERE k = 1");
         assertThat(run(reader, "SELECT v FROM t WHERE k = 1")).isEqualTo("[[0]]");
     }
 
@@ -129,13 +133,13 @@ class UncertaintyTest {
         run(writer, "CREATE TABLE a (k INT8 PRIMARY KEY, v INT8)");
         run(writer, "CREATE INDEX i ON a (v)");
         run(reader, "ROLLBACK");
-        beginUnobserved();
+        run(reader, "BEGIN");
         assertThat(run(reader, "SELECT k FROM a WHERE v = 1")).isEqualTo("[]");
         for (String statement : change.split("; ")) {
             run(writer, statement);
         }
         run(writer, "INSERT INTO a VALUES (1, 1)");
-        run(writer, "UPDATE t SET v = 7 WHERE k = 2");
+        write("UPDATE t SET v = 7 WHERE k = 2");
         assertThat(refusal("SELECT v FROM t WHERE k = 2")).contains("40001");
     }
 }

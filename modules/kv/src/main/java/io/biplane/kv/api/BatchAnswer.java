@@ -4,6 +4,7 @@ import io.biplane.base.id.NodeId;
 import io.biplane.kernel.host.WireMessage;
 import io.biplane.kernel.trace.TraceName;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -14,14 +15,33 @@ import java.util.Optional;
  * @param reply the outcome
  * @param fresher the answering replica's descriptor of the range; empty when it has none
  * @param leaseholder who holds the lease as far as the answering replica knows
+ * @param observed the clock readings that a client has collected for its caller on the same node
  */
 @TraceName("kv.batch-answer")
 public record BatchAnswer(
         long requestId,
         BatchReply reply,
         Optional<RangeDescriptor> fresher,
-        Optional<NodeId> leaseholder)
+        Optional<NodeId> leaseholder,
+        List<ObservedTimestamp> observed)
         implements WireMessage {
+    public BatchAnswer {
+        observed = List.copyOf(observed);
+    }
+
+    /** A replica's answer. */
+    public BatchAnswer(
+            long requestId,
+            BatchReply reply,
+            Optional<RangeDescriptor> fresher,
+            Optional<NodeId> leaseholder) {
+        this(requestId, reply, fresher, leaseholder, List.of());
+    }
+
+    public BatchAnswer withReply(BatchReply other) {
+        return new BatchAnswer(requestId, other, fresher, leaseholder, observed);
+    }
+
     /** An answer that teaches nothing about the range. */
     public static BatchAnswer of(long requestId, BatchReply reply) {
         return new BatchAnswer(requestId, reply, Optional.empty(), Optional.empty());

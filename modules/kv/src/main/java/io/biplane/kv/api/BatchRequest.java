@@ -164,6 +164,18 @@ public record BatchRequest(
         return this;
     }
 
+    /**
+     * Whether it reads rows at a given time with uncertainty. The sender knows that time, so the
+     * leaseholder's {@link BatchReply.Ok} carries its clock instead, as an
+     * {@link ObservedTimestamp}. The router puts the read time back.
+     */
+    public boolean observesClock() {
+        return !readAt.isZero()
+                && uncertainTo.isAfter(readAt)
+                && !locking().strength().isForWrite()
+                && requests.stream().allMatch(KvRequest::returnsRows);
+    }
+
     /** Whether it locks the rows that it returns. */
     public boolean isLockingRead() {
         return locking().strength() != Locking.Strength.NONE;

@@ -90,9 +90,7 @@ public final class BatchCodec {
             LockCodec.write(out, batch.locking());
         }
         if (!batch.observed().isEmpty()) {
-            out.list(
-                    batch.observed(),
-                    reading -> out.varint(reading.node().value()).timestamp(reading.at()));
+            writeObserved(out, batch.observed());
         }
         if (hasView) {
             LockCodec.write(out, batch.view());
@@ -162,6 +160,14 @@ public final class BatchCodec {
         }
     }
 
+    public static void writeObserved(ByteWriter out, List<ObservedTimestamp> observed) {
+        out.list(observed, reading -> out.varint(reading.node().value()).timestamp(reading.at()));
+    }
+
+    public static List<ObservedTimestamp> readObserved(ByteReader in) {
+        return in.list(2, () -> new ObservedTimestamp(new NodeId(in.varint32()), in.timestamp()));
+    }
+
     static void write(ByteWriter out, TxnId id) {
         out.varint(id.coordinator()).signedVarint(id.incarnation()).varint(id.sequence());
     }
@@ -191,9 +197,8 @@ public final class BatchCodec {
         Locking locking = (flags & HAS_LOCKING) != 0
                 ? LockCodec.readLocking(in, (flags & IS_REPLICATED) != 0)
                 : Locking.NONE;
-        List<ObservedTimestamp> observed = (flags & HAS_OBSERVED) != 0
-                ? in.list(2, () -> new ObservedTimestamp(new NodeId(in.varint32()), in.timestamp()))
-                : List.of();
+        List<ObservedTimestamp> observed =
+                (flags & HAS_OBSERVED) != 0 ? readObserved(in) : List.of();
         return new BatchRequest(
                 tenant,
                 txn,

@@ -19,6 +19,7 @@ import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.BatchRequest;
+import io.biplane.kv.api.ObservedTimestamp;
 import io.biplane.kv.api.TxnId;
 import io.biplane.kv.api.TxnMeta;
 import io.biplane.kv.change.Asked;
@@ -33,6 +34,7 @@ import io.biplane.settings.registry.LiveSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -136,10 +138,8 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
     private final Coordinator coordinator;
     private final Pusher pusher;
     private final TreeMap<Long, Caller> callers = new TreeMap<>();
-    /**
-     * The leaseholder that has answered a batch, while its reply passes through the coordinator.
-     */
-    private final Lookup<TxnId, NodeId> answeredBy = new Lookup<>();
+    /** The clock readings of a batch, while its reply passes through the coordinator. */
+    private final Lookup<TxnId, List<ObservedTimestamp>> observed = new Lookup<>();
 
     private final TreeMap<Long, Locate> questions = new TreeMap<>();
     /** By attempt; empty while nobody follows requests. */
@@ -242,7 +242,8 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
                             send.requestId(),
                             reply,
                             Optional.empty(),
-                            Optional.ofNullable(answeredBy.get(batch))));
+                            Optional.empty(),
+                            Objects.requireNonNullElse(observed.get(batch), List.of())));
         });
         return carryOut();
     }
@@ -365,9 +366,9 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
                             KvStage.UNREACHABLE, unreachable.batch().txn(), unreachable.range());
                 case RouterOutput.Finish finish -> {
                     Caller caller = callers.remove(finish.sendId());
-                    finish.leaseholder().ifPresent(node -> answeredBy.put(caller.batch(), node));
+                    observed.put(caller.batch(), finish.observed());
                     caller.then().accept(finish.result());
-                    answeredBy.remove(caller.batch());
+                    observed.remove(caller.batch());
                 }
                 case RouterOutput.Waiting waiting ->
                     core.onWaitDecided(

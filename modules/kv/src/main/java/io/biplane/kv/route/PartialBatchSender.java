@@ -35,8 +35,7 @@ final class PartialBatchSender {
     }
 
     /** With an answer for the caller. */
-    record Answered(PartialBatch partial, BatchReply reply, Optional<NodeId> leaseholder)
-            implements Result {}
+    record Answered(PartialBatch partial, BatchReply reply) implements Result {}
 
     /** The range does not hold the keys; what is known instead is in the cache. */
     record Misrouted(PartialBatch partial) implements Result {}
@@ -238,6 +237,11 @@ final class PartialBatchSender {
         return attempts.find(attemptId).map(Attempts.Attempt::target);
     }
 
+    /** The partial batch of an attempt; empty when it is over. */
+    Optional<PartialBatch> partialOf(long attemptId) {
+        return attempts.find(attemptId).map(attempt -> partials.get(attempt.partialId()));
+    }
+
     /** An answer; what it means for the caller, if anything. */
     Optional<Result> onAnswer(BatchAnswer answer, long nowNanos) {
         boolean inTime = attempts.isOpen(answer.requestId());
@@ -294,7 +298,7 @@ final class PartialBatchSender {
                     new KvChange.ReadUncertain(partial.range().id())));
         }
         end(partial);
-        return Optional.of(new Answered(partial, surely(partial, reply), answer.leaseholder()));
+        return Optional.of(new Answered(partial, surely(partial, reply)));
     }
 
     /** The reply, unless it says that nothing was done and that is not sure. */

@@ -12,6 +12,7 @@ import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
+import io.biplane.kv.api.ObservedTimestamp;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.TxnId;
 import io.biplane.kv.change.KvChange;
@@ -71,8 +72,8 @@ final class RouterCore {
         private long beganAtNanos;
         /** The partial batch that waits for a lock, until its wait is decided. */
         private Optional<PartialBatch> waiting = Optional.empty();
-        /** The leaseholder that has answered the whole batch. */
-        private Optional<NodeId> answeredBy = Optional.empty();
+        /** The clock readings of the leaseholders that have served its reads. */
+        private final List<ObservedTimestamp> observed = new ArrayList<>(1);
 
         private Optional<ReadSplit> split = Optional.empty();
         private int openParts;
@@ -300,8 +301,30 @@ final class RouterCore {
 
     /** An answer; to whichever attempt it belongs, however late. */
     void onAnswer(BatchAnswer answer, long nowNanos) {
-        partials.onAnswer(judged(answer), nowNanos).ifPresent(result -> onResult(result, nowNanos));
+        partials.onAnswer(judged(observed(answer)), nowNanos)
+                .ifPresent(result -> onResult(result, nowNanos));
         refreshDoubtful(nowNanos);
+    }
+
+    /**
+     * Notes the leaseholder's clock, which is the time of a read that it has chosen itself or that
+     * {@linkplain BatchRequest#observesClock observes it}.
+     */
+    private BatchAnswer observed(BatchAnswer answer) {
+        Optional<PartialBatch> partial = partials.partialOf(answer.requestId());
+        if (partial.isEmpty() || !(answer.reply() instanceof BatchReply.Ok ok)) {
+            return answer;
+        }
+        BatchRequest batch = partial.get().batch;
+        Send send = sends.get(partial.get().sendId);
+        if (send != null
+                && (batch.observesClock() || (batch.readAt().isZero() && !batch.writes()))) {
+            answer.leaseholder()
+                    .ifPresent(node -> send.observed.add(new ObservedTimestamp(node, ok.at())));
+        }
+        return batch.observesClock()
+                ? answer.withReply(new BatchReply.Ok(ok.responses(), batch.readAt()))
+                : answer;
     }
 
     /**
@@ -360,7 +383,6 @@ final class RouterCore {
             onPiece(send, piece.part(), reply, nowNanos);
         } else {
             send.doubt = partial.doubt();
-            send.answeredBy = ((PartialBatchSender.Answered) result).leaseholder();
             finish(send, reply);
         }
     }
@@ -496,7 +518,7 @@ final class RouterCore {
     private void end(Send send, Routed result) {
         if (sends.remove(send.id) != null) {
             partials.cancel(send.id);
-            outputs.add(new RouterOutput.Finish(send.id, result, send.answeredBy));
+            outputs.add(new RouterOutput.Finish(send.id, result, send.observed));
         }
     }
 

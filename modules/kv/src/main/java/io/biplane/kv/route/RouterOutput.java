@@ -4,11 +4,11 @@ import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.kernel.trace.StateChange;
 import io.biplane.kv.api.BatchRequest;
+import io.biplane.kv.api.ObservedTimestamp;
 import io.biplane.kv.api.TxnMeta;
 import io.biplane.kv.txn.Routed;
 
 import java.util.List;
-import java.util.Optional;
 
 /** What the router wants done. */
 sealed interface RouterOutput {
@@ -26,9 +26,9 @@ sealed interface RouterOutput {
     /**
      * Tell the caller of {@code sendId} how its batch ended.
      *
-     * @param leaseholder who has answered, if the batch went to one range as a whole
+     * @param observed the clock readings of the leaseholders that have served a read
      */
-    record Finish(long sendId, Routed result, Optional<NodeId> leaseholder)
+    record Finish(long sendId, Routed result, List<ObservedTimestamp> observed)
             implements RouterOutput {}
 
     /** Tell the caller of {@code sendId} where its spans are. */

@@ -45,4 +45,11 @@ public record Evaluation(
     static Evaluation failed(BatchReply reply) {
         return new Evaluation(reply, Optional.empty(), Timestamp.ZERO);
     }
+
+    /** The same with a clock reading in place of a successful reply's time. */
+    public Evaluation reporting(Timestamp now) {
+        return reply instanceof BatchReply.Ok ok
+                ? new Evaluation(new BatchReply.Ok(ok.responses(), now), effect, at, blockedBy)
+                : this;
+    }
 }

@@ -405,7 +405,8 @@ final class Requests {
         BatchRequest batch = execute.batch().observed().isEmpty()
                 ? execute.batch()
                 : leasing.lease().map(execute.batch()::narrowedUnder).orElseGet(execute::batch);
-        Evaluation evaluation = waits.evaluate(evaluator, batch, state.descriptor(), clock().now());
+        Timestamp now = clock().now();
+        Evaluation evaluation = waits.evaluate(evaluator, batch, state.descriptor(), now);
         // A request about locks reads no row and takes no latch, so it may overtake a split.
         if (needsLease && !(batch.requests().get(0) instanceof KvRequest.OfLocks)) {
             context.observer().serves(context.self(), state, evaluation.at());
@@ -418,7 +419,10 @@ final class Requests {
         if (evaluation.effect().isPresent()) {
             closer.writes().track(ticket, evaluation.at());
         }
-        pay(ticket, execute, evaluation);
+        pay(
+                ticket,
+                execute,
+                execute.batch().observesClock() ? evaluation.reporting(now) : evaluation);
     }
 
     private void recordUsage(RangeDescriptor range, BatchRequest batch, Evaluation evaluation) {

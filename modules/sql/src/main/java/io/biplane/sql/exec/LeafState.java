@@ -9,5 +9,11 @@ import io.biplane.base.key.Timestamp;
  * @param readAt the instant of all reads
  * @param uncertainTo values above {@code readAt} up to here are in doubt; zero for a transaction
  *     that reads at a fixed time of the past
+ * @param observesClocks whether later statements may follow, which need the clocks of the nodes
+ *     that were visited
  */
-public record LeafState(Timestamp readAt, Timestamp uncertainTo) {}
+public record LeafState(Timestamp readAt, Timestamp uncertainTo, boolean observesClocks) {
+    public LeafState(Timestamp readAt, Timestamp uncertainTo) {
+        this(readAt, uncertainTo, false);
+    }
+}

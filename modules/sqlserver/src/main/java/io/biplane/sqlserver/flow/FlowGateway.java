@@ -7,6 +7,7 @@ import io.biplane.base.id.NodeId;
 import io.biplane.base.key.Span;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kv.api.KvRequest;
+import io.biplane.kv.api.ObservedTimestamp;
 import io.biplane.kv.route.KvClient;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.LeafState;
@@ -150,6 +151,7 @@ public final class FlowGateway implements FlowPort {
         private final long flow;
         private final NodeId node;
         private final List<Span> spans;
+        private final Consumer<ObservedTimestamp> observer = kv.leafObserver();
         private final ArrayDeque<FlowProtocol.ToGateway> arrived = new ArrayDeque<>();
         private Optional<Promise<FlowBatch>> waiting = Optional.empty();
 
@@ -207,7 +209,8 @@ public final class FlowGateway implements FlowPort {
             Promise<FlowBatch> promise = waiting.get();
             waiting = Optional.empty();
             switch (arrived.remove()) {
-                case FlowProtocol.Rows(var _, FlowBatch batch, var worker) -> {
+                case FlowProtocol.Rows(var _, FlowBatch batch, var worker, var observed) -> {
+                    observed.forEach(observer);
                     if (!batch.isLast()) {
                         worker.tell(FlowProtocol.Credit.INSTANCE);
                     }

@@ -7,9 +7,12 @@ import io.biplane.base.id.TenantId;
 import io.biplane.kernel.host.WireMessage;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.address.AddressBook;
+import io.biplane.kv.api.ObservedTimestamp;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.flow.FlowBatch;
 import io.biplane.sql.flow.FlowSpec;
+
+import java.util.List;
 
 /** What the SQL servers of one virtual cluster say to each other. */
 public final class FlowProtocol {
@@ -69,9 +72,14 @@ public final class FlowProtocol {
         long flow();
     }
 
-    /** Rows; {@code worker} takes {@link Credit} for them. */
+    /**
+     * Rows; {@code worker} takes {@link Credit} for them.
+     *
+     * @param observed the clock readings of the flow's reads since its last rows
+     */
     @TraceName("flow.rows")
-    public record Rows(long flow, FlowBatch batch, ActorRef<ToWorker> worker)
+    public record Rows(
+            long flow, FlowBatch batch, ActorRef<ToWorker> worker, List<ObservedTimestamp> observed)
             implements ToGateway {}
 
     /** The flow has ended without its last rows. */

@@ -14,6 +14,7 @@ import io.biplane.kernel.host.Cores;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.api.BatchAnswer;
+import io.biplane.kv.api.ObservedTimestamp;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.MemoryMonitor;
@@ -26,6 +27,8 @@ import io.biplane.sqlserver.change.SqlStage;
 import io.biplane.sqlserver.cost.SqlCostModel;
 import io.biplane.sqlserver.transaction.KvPort;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
@@ -43,6 +46,7 @@ final class FlowWorker extends AbstractBehavior<FlowWorker.Command> {
     private final FlowId id;
     private final KvPort kv;
     private final FlowSource source;
+    private final List<ObservedTimestamp> observed = new ArrayList<>();
     private final WorkCounters work = new WorkCounters();
     private final StatementResources resources;
     private final ActorRef<FlowProtocol.ToWorker> self;
@@ -104,6 +108,7 @@ final class FlowWorker extends AbstractBehavior<FlowWorker.Command> {
         this.kv =
                 new KvPort(setup.kv(), context.messageAdapter(BatchAnswer.class, KvAnswered::new));
         kv.onSend(batch -> setup.services().reached(SqlStage.BATCH, batch, id));
+        kv.observeLeaves(observed::add);
         this.resources = StatementResources.flow(work, setup.memory(), this::takeTurns);
         this.source = FlowSource.of(
                 setup.request().spec(),
@@ -178,7 +183,9 @@ final class FlowWorker extends AbstractBehavior<FlowWorker.Command> {
             case Promise.Success<FlowBatch>(FlowBatch batch) -> {
                 credit--;
                 state = batch.isLast() ? State.ENDED : State.IDLE;
-                tell(new FlowProtocol.Rows(setup.request().flow(), batch, self));
+                tell(new FlowProtocol.Rows(
+                        setup.request().flow(), batch, self, List.copyOf(observed)));
+                observed.clear();
                 goOn();
             }
             case Promise.Failure<FlowBatch>(var error) -> {

@@ -127,9 +127,17 @@ final class HeldLocks {
         return checksReferences ? TxnMeta.LOW : rank();
     }
 
-    private BatchRequest withView(BatchRequest read) {
+    /** Whether a READ COMMITTED read waits for a row whose insertion is uncommitted. */
+    boolean waitsForInserts(Optional<RowLock> lock) {
+        return rules.isReadCommitted()
+                && lock.filter(how -> how.strength() == RowLock.Strength.REFERENCED)
+                        .isPresent();
+    }
+
+    private BatchRequest withView(BatchRequest read, boolean waitsForInserts) {
         boolean passes = rules.isReadCommitted()
-                || (rules.passesWrites() && read.requests().getFirst().returnsRows());
+                ? !waitsForInserts
+                : rules.passesWrites() && read.requests().getFirst().returnsRows();
         return read.withView(new TxnView(
                 reader, passes ? TxnView.NEVER_WAITS : readPriority(), Timestamp.ZERO, false));
     }
@@ -148,9 +156,13 @@ final class HeldLocks {
         if (isOver) {
             return Promise.failed(CANCELLED);
         }
-        BatchRequest batch = withView(port.batch(requests, at, uncertainTo)
-                .withMeta(identity(requests.get(0)))
-                .withLocking(locking));
+        BatchRequest batch = withView(
+                port.batch(requests, at, uncertainTo)
+                        .withMeta(identity(requests.get(0)))
+                        .withLocking(locking),
+                checksReferences
+                        && locking.strength() == Locking.Strength.SHARED
+                        && locking.policy() == Locking.Wait.BLOCK);
         Promise<BatchReply> awaited = Promise.pending();
         outstanding.put(batch.txn(), awaited);
         port.send(batch).onComplete(outcome -> {
@@ -166,7 +178,7 @@ final class HeldLocks {
      * deadlock.
      */
     Promise<BatchReply> send(BatchRequest plain) {
-        BatchRequest read = plain.isHistorical() ? plain : withView(plain);
+        BatchRequest read = plain.isHistorical() ? plain : withView(plain, false);
         if (meta.isEmpty() || isOver) {
             return port.send(read);
         }

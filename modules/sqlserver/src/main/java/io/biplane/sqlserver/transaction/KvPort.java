@@ -3,7 +3,6 @@ package io.biplane.sqlserver.transaction;
 import akka.actor.typed.ActorRef;
 
 import io.biplane.base.async.Promise;
-import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.base.invariant.InvariantViolation;
@@ -17,6 +16,7 @@ import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
+import io.biplane.kv.api.ObservedTimestamp;
 import io.biplane.kv.api.TxnId;
 import io.biplane.kv.clock.HybridClock;
 import io.biplane.kv.identity.ProcessIds;
@@ -52,7 +52,7 @@ public final class KvPort implements KvConnection {
     private final ActorRef<BatchAnswer> answers;
     private final TreeMap<Long, Promise<BatchReply>> pending = new TreeMap<>();
     /** By request, like {@link #pending}. */
-    private final TreeMap<Long, Consumer<NodeId>> observers = new TreeMap<>();
+    private final TreeMap<Long, Consumer<ObservedTimestamp>> observers = new TreeMap<>();
 
     private long lastRequestId;
     private int openCommits;
@@ -61,6 +61,7 @@ public final class KvPort implements KvConnection {
     private Consumer<TxnId> onSend = batch -> {};
 
     private Consumer<Timestamp> onCommitted = at -> {};
+    private Consumer<ObservedTimestamp> leafObserver = _ -> {};
 
     /**
      * What all ports of a tenant server share.
@@ -216,12 +217,18 @@ public final class KvPort implements KvConnection {
         return promise;
     }
 
-    /**
-     * Reports the leaseholder that answers the request that was sent last, if that goes to one
-     * range.
-     */
-    void observeLast(Consumer<NodeId> observer) {
+    /** Reports the clocks of the leaseholders that serve the read that was sent last. */
+    void observeLast(Consumer<ObservedTimestamp> observer) {
         observers.put(lastRequestId, observer);
+    }
+
+    /** Sets who gets the clock readings of the leaves and flows that begin from now on. */
+    public void observeLeaves(Consumer<ObservedTimestamp> observer) {
+        leafObserver = observer;
+    }
+
+    public Consumer<ObservedTimestamp> leafObserver() {
+        return leafObserver;
     }
 
     /** Completes what waits for the answer. */
@@ -229,9 +236,9 @@ public final class KvPort implements KvConnection {
         Promise<BatchReply> promise = pending.remove(answer.requestId());
         Invariant.check(
                 promise != null, () -> "answer to request " + answer.requestId() + " twice");
-        Consumer<NodeId> observer = observers.remove(answer.requestId());
+        Consumer<ObservedTimestamp> observer = observers.remove(answer.requestId());
         if (observer != null) {
-            answer.leaseholder().ifPresent(observer);
+            answer.observed().forEach(observer);
         }
         promise.complete(answer.reply());
     }

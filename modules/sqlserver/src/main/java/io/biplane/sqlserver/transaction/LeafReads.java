@@ -7,6 +7,7 @@ import io.biplane.base.key.Span;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
+import io.biplane.kv.api.ObservedTimestamp;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.exec.CommitResult;
 import io.biplane.sql.exec.LeafState;
@@ -16,6 +17,7 @@ import io.biplane.sql.exec.ScanPage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Reads of one instant on behalf of a transaction. A value in doubt ends the attempt with 40001:
@@ -25,11 +27,13 @@ import java.util.Optional;
 final class LeafReads implements LeafTransaction {
     private final KvPort port;
     private final LeafState state;
+    private final Consumer<ObservedTimestamp> observer;
     private final List<Span> readSpans = new ArrayList<>();
 
     LeafReads(KvPort port, LeafState state) {
         this.port = port;
         this.state = state;
+        this.observer = port.leafObserver();
     }
 
     @Override
@@ -65,7 +69,11 @@ final class LeafReads implements LeafTransaction {
     }
 
     private Promise<List<KvResponse>> read(List<KvRequest> requests) {
-        return port.send(requests, state.readAt(), state.uncertainTo()).map(reply -> {
+        Promise<BatchReply> sent = port.send(requests, state.readAt(), state.uncertainTo());
+        if (state.observesClocks()) {
+            port.observeLast(observer);
+        }
+        return sent.map(reply -> {
             if (reply instanceof BatchReply.Ok ok) {
                 port.setup().clock().update(ok.at());
                 return ok.responses();

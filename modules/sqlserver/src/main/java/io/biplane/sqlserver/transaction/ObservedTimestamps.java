@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The first reading of each node's clock that a snapshot has seen: the time of its first read, and
- * those in replies about uncertain values. Reads carry them only once one has met such a value.
+ * The first reading of each node's clock that a snapshot has seen. Reads carry them only once one
+ * has met an uncertain value.
  */
 @NullMarked
 final class ObservedTimestamps {

@@ -3,7 +3,6 @@ package io.biplane.sqlserver.transaction;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
-import io.biplane.base.id.NodeId;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
@@ -42,6 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * One transaction: reads of one instant, buffered writes with locks on their keys, one batch to
@@ -146,7 +146,11 @@ final class OptimisticTransaction implements KvTransaction {
         if (requests.isEmpty()) {
             return Promise.ready(merged(keys, List.of()));
         }
-        return read(requests, locks.locking(lock)).map(responses -> {
+        Promise<List<KvResponse>> read = read(requests, locks.locking(lock));
+        if (locks.waitsForInserts(lock)) {
+            read = read.flatMap(responses -> verifyAbsent(requests, responses).map(_ -> responses));
+        }
+        return read.map(responses -> {
             List<Key> found = new ArrayList<>();
             for (int i = 0; i < requests.size(); i++) {
                 Span span = requests.get(i).span();
@@ -161,6 +165,20 @@ final class OptimisticTransaction implements KvTransaction {
             lock.ifPresent(how -> noteLocked(found, how));
             return merged(keys, responses);
         });
+    }
+
+    /**
+     * The insertion that a read has waited for commits above its snapshot. The statement then runs
+     * again, and finds the row.
+     */
+    private Promise<Unit> verifyAbsent(List<KvRequest> gets, List<KvResponse> responses) {
+        return verify(
+                IntStream.range(0, gets.size())
+                        .filter(i ->
+                                ((KvResponse.Value) responses.get(i)).value().isEmpty())
+                        .mapToObj(i -> new KvRequest.Refresh(gets.get(i).span(), snapshot.readAt()))
+                        .toList(),
+                Timestamp.ZERO);
     }
 
     private static boolean skipsLocked(Optional<RowLock> lock) {
@@ -317,16 +335,8 @@ final class OptimisticTransaction implements KvTransaction {
                             : onRead(requests, lock, sent, reply));
         }
         Timestamp doubtEnd = doubtEnd();
-        Promise<BatchReply> first = send(requests, lock, Snapshot.NOT_CHOSEN);
-        List<NodeId> chooser = new ArrayList<>(1);
-        if (!first.isComplete()) {
-            port.observeLast(chooser::add);
-        }
-        Promise<List<KvResponse>> read = first.map(reply -> {
-            List<KvResponse> responses = onFirstRead(reply, doubtEnd);
-            chooser.forEach(node -> observed.add(new ObservedTimestamp(node, snapshot.readAt())));
-            return responses;
-        });
+        Promise<List<KvResponse>> read = send(requests, lock, Snapshot.NOT_CHOSEN)
+                .map(reply -> onFirstRead(reply, doubtEnd));
         choosing = Optional.of(read);
         // A cancelled wait has no reply.
         read.onComplete(outcome -> choosing = choosing.filter(other -> other != read));
@@ -334,12 +344,16 @@ final class OptimisticTransaction implements KvTransaction {
     }
 
     private Promise<BatchReply> send(List<KvRequest> requests, Locking lock, Snapshot at) {
-        return unlessAbandoned(
-                lock.strength() != Locking.Strength.NONE
-                        ? locks.read(requests, lock, at.readAt(), at.uncertainTo())
-                        : locks.send(port.batch(requests, at.readAt(), at.uncertainTo())
-                                .withLocking(lock)
-                                .withObserved(at.isChosen() ? observed.toSend() : List.of())));
+        Promise<BatchReply> reply = lock.strength() != Locking.Strength.NONE
+                ? locks.read(requests, lock, at.readAt(), at.uncertainTo())
+                : locks.send(port.batch(requests, at.readAt(), at.uncertainTo())
+                        .withLocking(lock)
+                        .withObserved(at.isChosen() ? observed.toSend() : List.of()));
+        List<ObservedTimestamp> readings = new ArrayList<>(1);
+        if (!reply.isComplete()) {
+            port.observeLast(readings::add);
+        }
+        return unlessAbandoned(reply).then(_ -> readings.forEach(observed::add));
     }
 
     private <T> Promise<T> unlessAbandoned(Promise<T> read) {
@@ -848,7 +862,9 @@ final class OptimisticTransaction implements KvTransaction {
             return Optional.empty();
         }
         Snapshot reads = snapshotOrNow();
-        return Optional.of(new LeafState(reads.readAt(), reads.uncertainTo()));
+        port.observeLeaves(observed::add);
+        boolean observesClocks = !options.isImplicit() && options.asOf().isEmpty();
+        return Optional.of(new LeafState(reads.readAt(), reads.uncertainTo(), observesClocks));
     }
 
     /** The reads of other nodes leave no mark, and would push a fixed commit time. */

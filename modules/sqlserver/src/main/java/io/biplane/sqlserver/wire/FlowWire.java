@@ -6,9 +6,11 @@ import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Span;
+import io.biplane.base.key.Timestamp;
 import io.biplane.kernel.wire.WireCodec;
 import io.biplane.kernel.wire.WireReader;
 import io.biplane.kernel.wire.WireWriter;
+import io.biplane.kv.codec.BatchCodec;
 import io.biplane.sql.codec.EncodedPlan;
 import io.biplane.sql.codec.ValueCodec;
 import io.biplane.sql.error.ErrorCodec;
@@ -79,6 +81,9 @@ final class FlowWire {
                 .timestamp(spec.leaf().uncertainTo())
                 .signedVarint(spec.nowMicros());
         ValueCodec.writeAll(out, List.of(spec.parameters()));
+        if (spec.leaf().observesClocks()) {
+            out.bool(true);
+        }
     }
 
     private static Setup readSetup(WireReader in) {
@@ -89,9 +94,11 @@ final class FlowWire {
         ClusterVersion since = in.clusterVersion();
         EncodedPlan plan = new EncodedPlan(since, Bytes.wrap(in.varBytes()));
         List<Span> spans = in.list(2, in::varSpan);
-        LeafState leaf = new LeafState(in.timestamp(), in.timestamp());
+        Timestamp readAt = in.timestamp();
+        Timestamp uncertainTo = in.timestamp();
         long nowMicros = in.signedVarint();
         Object[] parameters = ValueCodec.readAll(in).toArray();
+        LeafState leaf = new LeafState(readAt, uncertainTo, !in.atEnd() && in.bool());
         FlowSpec spec = new FlowSpec(plan, spans, leaf, parameters, nowMicros);
         return new Setup(flow, gateway, tenant, spec, replyTo);
     }
@@ -102,6 +109,9 @@ final class FlowWire {
                 .bool(rows.batch().endsStep())
                 .bool(rows.batch().isLast())
                 .list(rows.batch().rows(), row -> ValueCodec.writeAll(out, List.of(row)));
+        if (!rows.observed().isEmpty()) {
+            BatchCodec.writeObserved(out, rows.observed());
+        }
     }
 
     private static Rows readRows(WireReader in) {
@@ -110,6 +120,10 @@ final class FlowWire {
         boolean endsStep = in.bool();
         boolean isLast = in.bool();
         List<Object[]> rows = in.list(() -> ValueCodec.readAll(in).toArray());
-        return new Rows(flow, new FlowBatch(rows, endsStep, isLast), worker);
+        return new Rows(
+                flow,
+                new FlowBatch(rows, endsStep, isLast),
+                worker,
+                in.atEnd() ? List.of() : BatchCodec.readObserved(in));
     }
 }
