@@ -113,4 +113,19 @@ class LintMigrationsTest {
                         "2.up.sql",
                         "10.up.sql");
     }
+
+    @Test
+    void theClusterHasTheRegionsThatTheFilesName() throws IOException {
+        Path file = write("regions.sql", """
+    CREATE DATABASE IF NOT EXISTS rides PRIMARY REGION "us-east1" REGIONS = "us-east1", 'us-west1';
+    ALTER DATABASE rides ADD REGION IF NOT EXISTS europe;
+    ALTER DATABASE rides SURVIVE REGION FAILURE;
+    CREATE TABLE codes (k INT8) LOCALITY REGIONAL BY TABLE IN "us-west1";
+    CREATE TABLE typo (k INT8) LOCALITY REGIONAL BY TABLE IN "us-west2";
+    """);
+
+        assertThat(session.run("lint", "--database", "rides", file.toString())).isEqualTo(4);
+        assertThat(session.out() + session.err())
+                .contains("\"us-west2\" has not been added", "refused: 1 of 5 statements");
+    }
 }

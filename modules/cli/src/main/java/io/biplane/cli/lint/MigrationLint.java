@@ -13,6 +13,7 @@ import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.SetUpSpec;
 import io.biplane.scenario.script.MigrationFiles;
+import io.biplane.scenario.script.NamedRegions;
 import io.biplane.scenario.script.SqlStatement;
 import io.biplane.search.process.CliEnvironment;
 import io.biplane.search.process.CommandFailure;
@@ -32,10 +33,6 @@ import java.util.Optional;
 
 /** Applies SQL files to an empty cluster, and reports every statement that is refused. */
 public final class MigrationLint {
-    /** One node is the fastest, and refuses the same statements. Flags can change it. */
-    private static final String CLUSTER =
-            "scenario: lint\nhorizon: 1s\nclusters: { east: { nodes: 1 } }\n";
-
     private static final long PROGRESS_NANOS = 2_000_000_000L;
 
     private final CliEnvironment environment;
@@ -94,7 +91,7 @@ public final class MigrationLint {
         boolean isApplied = isSound();
         if (isApplied) {
             try {
-                ScenarioFile cluster = flags.parse("lint", CLUSTER, environment);
+                ScenarioFile cluster = flags.parse("lint", scenario(), environment);
                 apply(cluster.scenarios(cluster.seed()).getFirst(), database);
             } catch (InvalidScenario invalid) {
                 return Problems.refuse(invalid, environment, console);
@@ -116,6 +113,15 @@ public final class MigrationLint {
             environment.out().print(isApplied ? summary() : "no statement was applied\n");
         }
         return isSound() ? ExitCode.OK : ExitCode.BAD_SCENARIO;
+    }
+
+    /** One node per region is the fastest, and refuses the same statements. Flags can change it. */
+    private String scenario() {
+        List<String> regions = NamedRegions.in(files.values().stream()
+                .flatMap(file -> file.statements().stream())
+                .map(SqlStatement::text));
+        return "scenario: lint\nhorizon: 1s\nclusters: { east: " + NamedRegions.cluster(regions, 1)
+                + " }\n";
     }
 
     private void apply(Scenario scenario, Optional<String> database) {

@@ -1,13 +1,14 @@
 package io.biplane.recovery.restore;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.id.TenantId;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.recovery.format.Metadata;
+import io.biplane.sql.admin.RegionPort;
 import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.catalog.CatalogSnapshot;
-import io.biplane.sql.catalog.Comments;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.TableDescriptor;
@@ -40,12 +41,15 @@ final class Publisher {
     private final TenantId source;
     private final CatalogImport catalogs;
     private final String user;
+    private final RestoredRegions regions;
 
     /**
      * @param source the virtual cluster that was backed up
      * @param user who restores
      */
-    Publisher(RestorePlan plan, Metadata metadata, TenantId source, String user) {
+    Publisher(
+            RestorePlan plan, Metadata metadata, TenantId source, String user, RegionPort cluster) {
+        this.regions = new RestoredRegions(plan, metadata.catalog(), cluster);
         this.user = user;
         this.plan = plan;
         this.metadata = metadata;
@@ -55,7 +59,7 @@ final class Publisher {
 
     /** The same for another owner of the restored objects. */
     Publisher as(String owner) {
-        return new Publisher(plan, metadata, source, owner);
+        return new Publisher(plan, metadata, source, owner, regions.cluster());
     }
 
     /** Reads the target's catalog, and fails unless the restored objects fit into it. */
@@ -74,6 +78,8 @@ final class Publisher {
             tables().stream()
                     .filter(table -> !existing.containsKey(table.id()))
                     .forEach(table -> checkTable(target, nameOf(table), names));
+            tables().forEach(table -> regions.checkObject(
+                    table, target, target.database(nameOf(table).database()).orElseThrow()));
         }
         CatalogImport.checkRoom(
                 target, newDatabases(target).size(), plan.tables().size());
@@ -144,10 +150,12 @@ final class Publisher {
                         .flatMap(mayBeLeased -> mayBeLeased ? awaitLeases.get() : Promise.done())
                         .flatMap(free -> catalogs.createDatabases(
                                 transaction,
-                                newDatabases(target),
-                                this::accessOf,
-                                this::commentsOf))
-                        .flatMap(created -> publish(transaction, target, created, firstTableId)));
+                                newDatabases(target).stream().map(this::model).toList()))
+                        .flatMap(created -> publish(transaction, target, created, firstTableId)
+                                .andThen(() -> Async.each(
+                                        created,
+                                        database ->
+                                                activateRegions(transaction, target, database)))));
     }
 
     private Promise<Unit> publish(
@@ -196,24 +204,50 @@ final class Publisher {
             if (metadata.catalog().database(database.name()).isEmpty()) {
                 catalogs.dropEmptyDatabase(transaction, database);
             } else {
-                catalogs.setAccess(
-                        transaction,
-                        database,
-                        accessOf(database.name()),
-                        commentsOf(database.name()));
+                catalogs.adopt(transaction, database, model(database.name()));
             }
         }
         return new SystemRows(metadata, source, plan.target()).replace(transaction, ids);
     }
 
     /**
-     * Only a cluster is restored with its users, and so with its owners and grants. Otherwise the
-     * objects are as if the restoring user had created them. Source: CockroachDB "RESTORE".
+     * A database as it is after the restore. Only a cluster is restored with its users, and so with
+     * its owners and grants. Otherwise the objects are as if the restoring user had created them.
+     * Source: CockroachDB "RESTORE".
+     *
+     * @param name after the restore
      */
-    private DatabaseAccess accessOf(String database) {
-        return plan.unit().isCluster()
-                ? metadata.catalog().database(database).orElseThrow().access()
-                : DatabaseAccess.of(user);
+    private DatabaseDescriptor model(String name) {
+        DatabaseDescriptor source = plan.databases().entrySet().stream()
+                .filter(entry -> entry.getValue().equals(name))
+                .flatMap(entry -> metadata.catalog().database(entry.getKey()).stream())
+                .findFirst()
+                .or(() -> metadata.catalog().database(name))
+                .orElseThrow();
+        return new DatabaseDescriptor(
+                source.id(),
+                name,
+                1,
+                plan.unit().isCluster() ? source.access() : DatabaseAccess.of(user),
+                source.comments(),
+                regions.of(source.id()));
+    }
+
+    /**
+     * A backup of a cluster has its zones and the enums of its regions. A database's may lack both.
+     */
+    private Promise<?> activateRegions(
+            KvTransaction transaction, CatalogSnapshot target, DatabaseDescriptor created) {
+        DatabaseDescriptor model = model(created.name());
+        if (plan.unit().isCluster() || model.regions().isEmpty()) {
+            return Promise.done();
+        }
+        return regions.cluster()
+                .claimZones(transaction, target, new TreeSet<>(), Optional.empty())
+                .flatMap(_ -> metadata.catalog().regions(model.id()).isPresent()
+                        ? Promise.done()
+                        : catalogs.createRegionType(
+                                transaction, created, model.regions().get()));
     }
 
     private Acl aclOf(TableDescriptor object, DatabaseAccess access) {
@@ -223,22 +257,13 @@ final class Publisher {
                 : Acl.of(user);
     }
 
-    /** @param database its name after the restore */
-    private Comments commentsOf(String database) {
-        return plan.databases().entrySet().stream()
-                .filter(entry -> entry.getValue().equals(database))
-                .flatMap(entry -> metadata.catalog().database(entry.getKey()).stream())
-                .map(DatabaseDescriptor::comments)
-                .findFirst()
-                .orElse(Comments.NONE);
-    }
-
     /** The target's objects that stand for restored ones, by the ids in the backup. */
     private Map<Long, TableDescriptor> existing(CatalogSnapshot target) {
         TreeMap<Long, TableDescriptor> existing = new TreeMap<>();
         for (TableDescriptor table : tables()) {
             target.table(nameOf(table))
-                    .filter(found -> RestoredObjects.standsFor(found, table))
+                    .filter(found -> RestoredObjects.standsFor(found, table)
+                            || regions.areRegionTypes(table, target, found))
                     .ifPresent(found -> existing.put(table.id(), found));
         }
         return existing;

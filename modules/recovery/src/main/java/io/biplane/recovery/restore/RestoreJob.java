@@ -15,6 +15,7 @@ import io.biplane.sql.ddl.CatalogImport;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.control.ClusterRegions;
 import io.biplane.sqlserver.control.TenantData;
 import io.biplane.sqlserver.job.DroppedOwners;
 import io.biplane.sqlserver.job.JobContext;
@@ -61,7 +62,8 @@ public final class RestoreJob implements JobType {
                 plan,
                 metadata,
                 last.manifest().coverage().tenant(),
-                job.record().user());
+                job.record().user(),
+                new ClusterRegions(job.control(), false));
         return RestoreState.of(job.record())
                 .map(Promise::ready)
                 .orElseGet(() -> prepare(job, plan))

@@ -29,6 +29,7 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.control.ClusterRegions;
 import io.biplane.sqlserver.control.SettingRules;
 import io.biplane.sqlserver.control.TenantData;
 import io.biplane.sqlserver.job.Jobs;
@@ -119,6 +120,8 @@ public final class RestorePlanner {
         if (!statement.skipsMissingForeignKeys()) {
             RestoredKeys.checkComplete(metadata.catalog(), plan.tables());
         }
+        new RestoredRegions(plan, metadata.catalog(), new ClusterRegions(context, false))
+                .checkCluster(statement.skipsLocalitiesCheck());
         String description = Unparser.unparse(
                 statement.from("/" + point.chain().full().folder(), collection.uri()));
         Promise<Unit> allowed = unit == RestorePlan.Unit.TABLES
@@ -150,7 +153,12 @@ public final class RestorePlanner {
                                                 .newName()
                                                 .orElse(new Query.Name(coverage.tenantName(), 0))))
                         .map(row -> plan.into(row.id()))
-                : new Publisher(plan, metadata, coverage.tenant(), context.user())
+                : new Publisher(
+                                plan,
+                                metadata,
+                                coverage.tenant(),
+                                context.user(),
+                                new ClusterRegions(context, false))
                         .check(transaction)
                         .map(catalog -> plan);
     }

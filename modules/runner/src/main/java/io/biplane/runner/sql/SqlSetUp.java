@@ -3,7 +3,13 @@ package io.biplane.runner.sql;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.scenario.model.SetUpSpec;
 import io.biplane.scenario.script.SqlStatement;
+import io.biplane.sql.ast.ObjectStatement;
+import io.biplane.sql.ast.RegionAction;
+import io.biplane.sql.ast.RegionOptions;
+import io.biplane.sql.ast.Statement;
 import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.parse.SqlParser;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.testbed.client.SetUpFailed;
@@ -16,8 +22,8 @@ import io.biplane.testbed.cluster.SimClusters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Runs one set-up file in one session, driving the simulation. */
 public final class SqlSetUp {
@@ -29,8 +35,7 @@ public final class SqlSetUp {
     /** Of a transaction after 40001. Our choice. */
     private static final int RETRIES_MAX = 10;
 
-    private static final Pattern CREATE_DATABASE =
-            Pattern.compile("(?i)CREATE\\s+DATABASE\\s+(\"[^\"]+\"|\\S+)");
+    private static final Pattern CREATE_DATABASE = Pattern.compile("(?i)CREATE\\s+DATABASE\\b");
 
     private final Simulation simulation;
     private final NodeSession session;
@@ -103,12 +108,11 @@ public final class SqlSetUp {
         List<SqlStatement> open = new ArrayList<>();
         for (SqlStatement statement : file.statements()) {
             observer.starting(statement);
-            Optional<SqlError> error = execute(sql(statement, file), statement);
+            Optional<SqlError> error = apply(statement, file);
             for (int i = 0;
                     i < RETRIES_MAX && error.filter(SqlError::isRetryable).isPresent();
                     i++) {
-                error = repeat(open, file, statement)
-                        .or(() -> execute(sql(statement, file), statement));
+                error = repeat(open, file, statement).or(() -> apply(statement, file));
             }
             error.ifPresent(refusal -> observer.refused(statement, refusal));
             if (!statement.kind().leavesOpen(!open.isEmpty())) {
@@ -130,7 +134,7 @@ public final class SqlSetUp {
     private Optional<SqlError> repeat(List<SqlStatement> open, SetUpSpec file, Object origin) {
         execute("ROLLBACK", origin);
         for (SqlStatement statement : open) {
-            Optional<SqlError> error = execute(sql(statement, file), statement);
+            Optional<SqlError> error = apply(statement, file);
             if (error.isPresent()) {
                 return error;
             }
@@ -139,18 +143,64 @@ public final class SqlSetUp {
     }
 
     /** A file may create the database that it runs in, although that exists by then. */
-    private static String sql(SqlStatement statement, SetUpSpec file) {
-        Matcher create = CREATE_DATABASE.matcher(statement.text());
-        return create.lookingAt()
-                        && file.database()
-                                .filter(create.group(1).replace("\"", "")::equalsIgnoreCase)
-                                .isPresent()
-                ? "CREATE DATABASE IF NOT EXISTS " + statement.text().substring(create.start(1))
-                : statement.text();
+    private Optional<SqlError> apply(SqlStatement statement, SetUpSpec file) {
+        Optional<Statement.CreateDatabase> own = creation(statement.text())
+                .filter(create -> file.database()
+                        .filter(create.name().text()::equalsIgnoreCase)
+                        .isPresent());
+        if (own.isEmpty()) {
+            return execute(statement.text(), statement);
+        }
+        String name = Unparser.name(own.get().name().text());
+        RegionOptions regions = own.get().regions();
+        List<String> steps = new ArrayList<>(List.of("CREATE DATABASE IF NOT EXISTS " + name));
+        if (!regions.isEmpty()
+                && answer("SHOW REGIONS FROM DATABASE " + name, statement)
+                        .rows()
+                        .isEmpty()) {
+            actions(regions)
+                    .forEach(action -> steps.add(Unparser.unparse(
+                            new ObjectStatement.AlterRegions(own.get().name(), action))));
+        }
+        for (String step : steps) {
+            Optional<SqlError> error = execute(step, statement);
+            if (error.isPresent()) {
+                return error.map(found -> found.at(0));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Statement.CreateDatabase> creation(String sql) {
+        try {
+            return CREATE_DATABASE.matcher(sql).lookingAt()
+                            && SqlParser.parse(sql).statement()
+                                    instanceof Statement.CreateDatabase create
+                    ? Optional.of(create)
+                    : Optional.empty();
+        } catch (SqlException _) {
+            // The server reports it, like any other refusal.
+            return Optional.empty();
+        }
+    }
+
+    /** What gives these regions to a database that has none. */
+    private static List<RegionAction> actions(RegionOptions regions) {
+        List<RegionAction> actions = new ArrayList<>();
+        regions.primary().ifPresent(region -> actions.add(new RegionAction.SetPrimary(region)));
+        Stream.concat(regions.regions().stream(), regions.secondary().stream())
+                .forEach(region -> actions.add(new RegionAction.Add(true, region)));
+        regions.secondary().ifPresent(region -> actions.add(new RegionAction.SetSecondary(region)));
+        regions.goal().ifPresent(goal -> actions.add(new RegionAction.Survive(goal)));
+        return actions;
+    }
+
+    private Optional<SqlError> execute(String sql, Object origin) {
+        return answer(sql, origin).error();
     }
 
     /** @param origin names the statement if it gets no answer */
-    private Optional<SqlError> execute(String sql, Object origin) {
+    private StatementResult answer(String sql, Object origin) {
         List<StatementResult> answer = new ArrayList<>();
         session.run(sql, List.of(), answer::add);
         long deadline = simulation.nowNanos() + PATIENCE_SECONDS * 1_000_000_000L;
@@ -161,6 +211,6 @@ public final class SqlSetUp {
             }
             simulation.runFor(POLL_NANOS);
         }
-        return answer.getFirst().error();
+        return answer.getFirst();
     }
 }

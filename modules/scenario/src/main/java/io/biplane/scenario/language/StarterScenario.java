@@ -3,6 +3,7 @@ package io.biplane.scenario.language;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.script.Migrations;
+import io.biplane.scenario.script.NamedRegions;
 import io.biplane.scenario.source.SourcePosition;
 
 import org.jspecify.annotations.NullMarked;
@@ -18,14 +19,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The scenario that {@code biplane init} writes: three nodes, of which one dies under load.
+ * The scenario that {@code biplane init} writes: three nodes per region, of which one dies under
+ * load.
  *
  * @param setUp paths relative to the scenario, in the order in which they run
  * @param scripts paths relative to the scenario; without any, the load is the built-in {@code kv}
+ * @param regions those that the set-up gives to databases
  */
 @NullMarked
-public record StarterScenario(List<String> setUp, List<String> scripts) {
-    public static final StarterScenario WITHOUT_SQL = new StarterScenario(List.of(), List.of());
+public record StarterScenario(List<String> setUp, List<String> scripts, List<String> regions) {
+    public static final StarterScenario WITHOUT_SQL =
+            new StarterScenario(List.of(), List.of(), List.of());
 
     private static final Pattern MIGRATION_NAME =
             Pattern.compile("(.*/)?(V[0-9._]+__|R__|[0-9]+[._/-]).*");
@@ -37,6 +41,7 @@ public record StarterScenario(List<String> setUp, List<String> scripts) {
     public StarterScenario {
         setUp = List.copyOf(setUp);
         scripts = List.copyOf(scripts);
+        regions = List.copyOf(regions);
     }
 
     /**
@@ -56,17 +61,19 @@ public record StarterScenario(List<String> setUp, List<String> scripts) {
         List<String> schema = new ArrayList<>();
         List<String> data = new ArrayList<>();
         List<String> scripts = new ArrayList<>();
+        List<String> texts = new ArrayList<>();
         for (String name : names) {
             Path file = folder.resolve(name);
             // Only ASCII keywords matter here; loading the scenario checks the encoding.
             String text = Files.readString(file, StandardCharsets.ISO_8859_1).replace("\0", "");
+            texts.add(text);
             boolean isSchema = MIGRATION_NAME.matcher(name).matches()
                     || SCHEMA_CHANGE.matcher(text).find();
             (isSchema ? schema : DATA_NAME.matcher(name).matches() ? data : scripts)
                     .add(slashed(base.relativize(file.toAbsolutePath().normalize())));
         }
         schema.addAll(data);
-        return new StarterScenario(schema, scripts);
+        return new StarterScenario(schema, scripts, NamedRegions.in(texts.stream()));
     }
 
     private static String slashed(Path path) {
@@ -96,7 +103,7 @@ public record StarterScenario(List<String> setUp, List<String> scripts) {
                 scenario: a node dies under load
 
                 clusters:
-                  east: { nodes: 3 }
+                  east: %s
 
                 %sload:
                   app:
@@ -113,7 +120,7 @@ public record StarterScenario(List<String> setUp, List<String> scripts) {
                   #   - sql: SELECT count(*) = 0 FROM accounts WHERE balance < 0
                   overall: { app.availability: "> 70%%" }
                   during crash: { app.time_to_recover: < 12s }
-                """.formatted(setUpBlock, workload);
+                """.formatted(NamedRegions.cluster(regions, 3), setUpBlock, workload);
     }
 
     private static String lines(String before, List<String> paths, String after) {

@@ -109,6 +109,7 @@ public sealed interface BackupStatement extends RecoveryStatement {
             Optional<Name> newName,
             boolean skipsMissingForeignKeys,
             boolean skipsMissingSequences,
+            boolean skipsLocalitiesCheck,
             boolean isDetached)
             implements BackupStatement {
 
@@ -143,6 +144,7 @@ public sealed interface BackupStatement extends RecoveryStatement {
                     newName,
                     skipsMissingForeignKeys,
                     skipsMissingSequences,
+                    skipsLocalitiesCheck,
                     isDetached);
         }
     }

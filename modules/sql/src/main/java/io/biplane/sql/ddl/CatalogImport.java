@@ -2,19 +2,19 @@ package io.biplane.sql.ddl;
 
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.sql.catalog.CatalogSnapshot;
-import io.biplane.sql.catalog.Comments;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.QualifiedName;
+import io.biplane.sql.catalog.RegionConfig;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.privilege.DatabaseAccess;
+import io.biplane.sql.privilege.Acl;
 
 import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
-import java.util.function.Function;
 
 /** Adds tables whose data was written before their descriptors, as a restore does. */
 @NullMarked
@@ -48,27 +48,45 @@ public final class CatalogImport {
         return store.wasAnyDropped(transaction, names);
     }
 
-    /** Creates databases whose names are free. */
+    /** Creates databases like the models, whose names are free, under new ids. */
     public Promise<List<DatabaseDescriptor>> createDatabases(
-            KvTransaction transaction,
-            List<String> names,
-            Function<String, DatabaseAccess> access,
-            Function<String, Comments> comments) {
+            KvTransaction transaction, List<DatabaseDescriptor> models) {
         return Async.collect(
-                names,
-                name -> store.createDatabase(
-                        transaction, name, access.apply(name), comments.apply(name)));
+                models,
+                model -> store.createDatabase(
+                                transaction, model.name(), model.access(), model.comments())
+                        .then(created -> adopt(transaction, created, model)));
     }
 
-    /** Replaces the privileges and comments of a database that exists. */
-    public void setAccess(
-            KvTransaction transaction,
-            DatabaseDescriptor database,
-            DatabaseAccess access,
-            Comments comments) {
-        if (!access.equals(database.access()) || !comments.equals(database.comments())) {
-            store.change(transaction, database.with(access, comments));
+    /** Gives a database that exists the privileges, comments and regions of {@code model}. */
+    public void adopt(
+            KvTransaction transaction, DatabaseDescriptor database, DatabaseDescriptor model) {
+        if (!model.access().equals(database.access())
+                || !model.comments().equals(database.comments())
+                || !model.regions().equals(database.regions())) {
+            store.change(
+                    transaction,
+                    new DatabaseDescriptor(
+                            database.id(),
+                            database.name(),
+                            database.version() + 1,
+                            model.access(),
+                            model.comments(),
+                            model.regions()));
         }
+    }
+
+    /** Creates the enum of regions for a new database whose backup has none. */
+    public Promise<Unit> createRegionType(
+            KvTransaction transaction, DatabaseDescriptor database, RegionConfig regions) {
+        QualifiedName name = new QualifiedName(database.name(), RegionConfig.TYPE_NAME);
+        Acl acl = Acl.of(database.access().database().owner());
+        return store.allocateId(transaction)
+                .then(id -> store.create(
+                        transaction,
+                        name,
+                        RegionChanges.type(new NewObject(name, database.id(), id, acl), regions)))
+                .unit();
     }
 
     public void dropEmptyDatabase(KvTransaction transaction, DatabaseDescriptor database) {

@@ -46,19 +46,16 @@ final class EnumStatements {
         List<EnumValue> values = new ArrayList<>();
         create.labels().forEach(label -> add(values, new EnumValue(values.size() + 1, label)));
         return edit.place(ObjectType.TYPE, create)
-                .then(place -> place.ifPresent(free -> create(free, values)));
+                .then(place -> place.ifPresent(free -> edit.create(free, describe(free, values))));
     }
 
-    void create(NewObject place, List<EnumValue> values) {
+    static TableDescriptor describe(NewObject place, List<EnumValue> values) {
         String name = place.name().table();
         SqlType type =
                 SqlType.of(new EnumType(place.id(), place.name().schema(), name, values).kind());
-        edit.create(
-                place,
-                place.describing(
-                        ObjectInfo.of(ObjectType.TYPE),
-                        List.of(new ColumnDescriptor(
-                                1, name, type, true, false, Optional.empty()))));
+        return place.describing(
+                ObjectInfo.of(ObjectType.TYPE),
+                List.of(new ColumnDescriptor(1, name, type, true, false, Optional.empty())));
     }
 
     void addValue(ObjectStatement.AddValue add) {

@@ -87,8 +87,13 @@ final class RegionChanges {
                             edit.session(),
                             ObjectType.TYPE);
                 })
-                .then(place -> new EnumStatements(edit).create(place, values(List.of(), config)))
+                .then(place -> edit.create(place, type(place, config)))
                 .unit();
+    }
+
+    /** The first version of the enum of regions. */
+    static TableDescriptor type(NewObject place, RegionConfig config) {
+        return EnumStatements.describe(place, values(List.of(), config));
     }
 
     /** The values are ordered by name. Those that stay keep their place, which rows store. */

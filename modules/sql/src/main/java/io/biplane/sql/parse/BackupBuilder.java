@@ -46,9 +46,12 @@ final class BackupBuilder {
                 Stream.concat(
                                 renaming.stream(),
                                 targets instanceof BackupStatement.VirtualCluster
-                                        ? Stream.of(BackupOptions.DETACHED)
+                                        ? Stream.of(
+                                                BackupOptions.DETACHED,
+                                                BackupOptions.SKIP_LOCALITIES_CHECK)
                                         : Stream.of(
                                                 BackupOptions.DETACHED,
+                                                BackupOptions.SKIP_LOCALITIES_CHECK,
                                                 BackupOptions.SKIP_MISSING_FOREIGN_KEYS,
                                                 BackupOptions.SKIP_MISSING_SEQUENCES))
                         .toList());
@@ -70,6 +73,7 @@ final class BackupBuilder {
                 newName,
                 options.isOn(BackupOptions.SKIP_MISSING_FOREIGN_KEYS),
                 options.isOn(BackupOptions.SKIP_MISSING_SEQUENCES),
+                options.isOn(BackupOptions.SKIP_LOCALITIES_CHECK),
                 options.isOn(BackupOptions.DETACHED));
     }
 

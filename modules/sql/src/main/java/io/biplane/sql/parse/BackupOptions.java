@@ -21,6 +21,7 @@ final class BackupOptions {
     static final String INTO_DB = "into_db";
     static final String SKIP_MISSING_FOREIGN_KEYS = "skip_missing_foreign_keys";
     static final String SKIP_MISSING_SEQUENCES = "skip_missing_sequences";
+    static final String SKIP_LOCALITIES_CHECK = "skip_localities_check";
     static final String NEW_DB_NAME = "new_db_name";
     static final String VIRTUAL_CLUSTER_NAME = "virtual_cluster_name";
 
@@ -35,7 +36,6 @@ final class BackupOptions {
             "privileges",
             "remove_regions",
             "schema_only",
-            "skip_localities_check",
             "skip_missing_sequence_owners",
             "skip_missing_udfs",
             "skip_missing_views",

@@ -43,6 +43,9 @@ final class BackupUnparser {
                                 flag(
                                         BackupOptions.SKIP_MISSING_SEQUENCES,
                                         restore.skipsMissingSequences()),
+                                flag(
+                                        BackupOptions.SKIP_LOCALITIES_CHECK,
+                                        restore.skipsLocalitiesCheck()),
                                 flag(BackupOptions.DETACHED, restore.isDetached()));
             }
             case BackupStatement.ShowBackups(String collection) ->

@@ -130,7 +130,9 @@ final class SessionEvents {
             case "ALTER VIRTUAL CLUSTER SET CLUSTER SETTING" ->
                 Optional.of("set_tenant_cluster_setting");
             case "CONFIGURE ZONE" -> Optional.of("set_zone_config");
-            case "START DECOMMISSION" -> Optional.of("node_decommissioning");
+            case "ALTER DATABASE SURVIVE" -> Optional.of("alter_database_survival_goal");
+case "ALTER TABLE SET LOCALITY" -> Optional.of("alter_table");
+case "START DECOMMISSION" -> Optional.of("node_decommissioning");
             case "END DECOMMISSION" -> Optional.of("node_decommissioned");
             case "RECOMMISSION" -> Optional.of("node_recommissioned");
             default ->
