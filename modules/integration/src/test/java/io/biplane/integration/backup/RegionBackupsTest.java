@@ -2,10 +2,10 @@ package io.biplane.integration.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.integration.fixture.UserSessions;
-import io.biplane.integration.fixture.TestClient;
 import io.biplane.integration.fixture.BackupCluster;
 import io.biplane.integration.fixture.Regions;
+import io.biplane.integration.fixture.TestClient;
+import io.biplane.integration.fixture.UserSessions;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,9 +22,12 @@ class RegionBackupsTest extends BackupCluster {
     void backUp() {
         moveTo(Regions.spread(config(), "a", "b", "c"));
         TestClient client = test.client("app");
-client.connect("n1", "main");
-UserSessions.run(client, "CREATE DATABASE d" + REGIONS + " SURVIVE REGION FAILURE SECONDARY REGION c",
-                "USE d", "CREATE TABLE d.codes (k INT8 PRIMARY KEY) LOCALITY GLOBAL",
+        client.connect("n1", "main");
+        UserSessions.run(
+                client,
+                "CREATE DATABASE d" + REGIONS + " SURVIVE REGION FAILURE SECONDARY REGION c",
+                "USE d",
+                "CREATE TABLE d.codes (k INT8 PRIMARY KEY) LOCALITY GLOBAL",
                 "CREATE TABLE d.homed (k INT8 PRIMARY KEY) LOCALITY REGIONAL IN a",
                 "CREATE TABLE d.rides (k INT8 PRIMARY KEY, at crdb_internal_region NOT NULL)",
                 "INSERT INTO d.rides VALUES (1, 'a'), (2, 'b'), (3, 'c')",

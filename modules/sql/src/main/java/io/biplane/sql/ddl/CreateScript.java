@@ -56,8 +56,8 @@ final class CreateScript {
                         .toList();
             case TYPES ->
                 listed.objects(databaseId, ObjectType.TYPE).stream()
-// The enum of regions comes with its database.
-.filter(type -> !all.regionType(databaseId).equals(Optional.of(type)))
+                        // The enum of regions comes with its database.
+                        .filter(type -> !listed.regionType(databaseId).equals(Optional.of(type)))
                         .map(type -> ObjectLinks.enumOf(type).values().stream()
                                 .map(value ->
                                         Unparser.unparse(new Expr.StringLiteral(value.label(), 0)))

@@ -131,8 +131,8 @@ final class SessionEvents {
                 Optional.of("set_tenant_cluster_setting");
             case "CONFIGURE ZONE" -> Optional.of("set_zone_config");
             case "ALTER DATABASE SURVIVE" -> Optional.of("alter_database_survival_goal");
-case "ALTER TABLE SET LOCALITY" -> Optional.of("alter_table");
-case "START DECOMMISSION" -> Optional.of("node_decommissioning");
+            case "ALTER TABLE SET LOCALITY" -> Optional.of("alter_table");
+            case "START DECOMMISSION" -> Optional.of("node_decommissioning");
             case "END DECOMMISSION" -> Optional.of("node_decommissioned");
             case "RECOMMISSION" -> Optional.of("node_recommissioned");
             default ->
