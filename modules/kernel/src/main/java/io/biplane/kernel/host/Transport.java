@@ -85,6 +85,14 @@ public interface Transport {
     OptionalLong probe(ActorRef<?> peer);
 
     /**
+     * Probes the connection with the process at {@code host}, which all its sessions share.
+     *
+     * @return for how many nanoseconds nothing has got there; empty when that process answers, or
+     *     there is no connection
+     */
+    OptionalLong probe(String host);
+
+    /**
      * Registers an actor that wants to know when a peer this process spoke with is gone: its
      * process died while its machine stayed up (as TCP resets tell), a message was refused as there
      * is no such process or service, or the connection broke because nothing was acknowledged for

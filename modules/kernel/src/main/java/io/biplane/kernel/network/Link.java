@@ -157,14 +157,24 @@ final class Link {
     /** For how long nothing has got to an actor, if a probe is sent there and not answered. */
     OptionalLong probe(ActorRef receiver) {
         TcpSender session = sessions.get(receiver);
-        boolean isUnanswered = session != null
-                && session.isAcknowledged()
-                && (session.isForgotten()
-                        || network.loss(from, to) >= 1
-                        || network.loss(to, from) >= 1);
-        return isUnanswered
-                ? OptionalLong.of(Math.max(0, network.loop().nowNanos() - session.last().atNanos))
+        return session != null && session.isAcknowledged() && isCut(session)
+                ? silence(session)
                 : OptionalLong.empty();
+    }
+
+    /** The same of the connection with a process, which may have ended unnoticed. */
+    OptionalLong probe(Peer process) {
+        return !process.isAlive() || isCut(tcp) ? silence(tcp) : OptionalLong.empty();
+    }
+
+    private boolean isCut(TcpSender connection) {
+        return connection.isForgotten()
+                || network.loss(from, to) >= 1
+                || network.loss(to, from) >= 1;
+    }
+
+    private OptionalLong silence(TcpSender connection) {
+        return OptionalLong.of(Math.max(0, network.loop().nowNanos() - connection.last().atNanos));
     }
 
     private TcpSender dial() {

@@ -94,11 +94,20 @@ public abstract class Peer extends LoopProcess {
         network.link(endpoint, other).opened(peer);
     }
 
-    /** See {@link io.biplane.kernel.host.Transport#probe}. */
+    /** See {@link io.biplane.kernel.host.Transport#probe(akka.actor.typed.ActorRef)}. */
     protected final OptionalLong probe(Network network, ActorRef peer) {
         return Arrays.stream(contacts)
                 .filter(Objects::nonNull)
                 .flatMapToLong(other -> network.link(endpoint, other.endpoint).probe(peer).stream())
+                .findFirst();
+    }
+
+    /** See {@link io.biplane.kernel.host.Transport#probe(String)}. */
+    protected final OptionalLong probe(Network network, String host) {
+        return Arrays.stream(contacts)
+                .filter(other -> other != null && other.hostName().equals(host))
+                .flatMapToLong(
+                        other -> network.link(endpoint, other.endpoint).probe(other).stream())
                 .findFirst();
     }
 

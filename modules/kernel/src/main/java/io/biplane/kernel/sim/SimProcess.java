@@ -168,6 +168,10 @@ final class SimProcess extends Peer implements HostServices {
         return probe(network, peer);
     }
 
+    OptionalLong probe(String host) {
+        return probe(network, host);
+    }
+
     private void sendPacket(Packet packet) {
         if (cpu.costs().packetNanos() > 0) {
             cpu.charge(cpu.costs().sendNanos(packet.bytes()));

@@ -69,6 +69,11 @@ final class SimTransport implements Transport {
     }
 
     @Override
+    public OptionalLong probe(String host) {
+        return process.probe(host);
+    }
+
+    @Override
     public void onPeerLost(ActorRef<PeerLost> listener) {
         listeners.add(listener);
     }

@@ -106,9 +106,11 @@ public final class ConnectProtocol {
      *
      * @param isLocal whether the client came over a unix socket
      * @param proven what it was asked; refused with 28P01 if it would be asked something else now
+     * @param clientHost the machine at the other end of the connection
      */
     @TraceName("connect.admit")
-    public record Admit(Connect connect, boolean isLocal, Identified proven) implements ToServer {
+    public record Admit(Connect connect, boolean isLocal, Identified proven, String clientHost)
+            implements ToServer {
         @Override
         public String virtualCluster() {
             return connect.virtualCluster();

@@ -52,7 +52,12 @@ public final class PortProtocol {
     @TraceName("port.open")
     public record Open(
             long connection, boolean isLocal, ConnectionSecrets secrets, ActorRef<Event> client)
-            implements FromClient {}
+            implements FromClient {
+        /** The client's machine, after which its actor system is named. */
+        String host() {
+            return client.path().address().system();
+        }
+    }
 
     /** The client's next bytes, cut anywhere. */
     @TraceName("port.received")
@@ -84,6 +89,10 @@ public final class PortProtocol {
     /** A connection's actor has ended. */
     @TraceName("port.connection-ended")
     record ConnectionEnded(long connection, int processId) implements Command {}
+
+    /** A client's process, or the connection with it, is gone. */
+    @TraceName("port.peer-lost")
+    record PeerLost(String host) implements Command {}
 
     /** What a port tells the client's side. */
     public sealed interface Event extends StreamMessage {

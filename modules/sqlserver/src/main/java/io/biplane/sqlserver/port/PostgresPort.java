@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.Receive;
 import io.biplane.base.id.NodeId;
 import io.biplane.kernel.actor.ReceiveByClass;
 import io.biplane.kernel.host.HostServices;
+import io.biplane.kernel.host.Transport;
 import io.biplane.kv.address.AddressBook;
 import io.biplane.sqlserver.connect.ConnectProtocol;
 import io.biplane.sqlserver.cost.SqlCostModel;
@@ -26,6 +27,7 @@ public final class PostgresPort extends AbstractBehavior<PortProtocol.Command> {
     private final TreeMap<Long, Open> connections = new TreeMap<>();
     private final TreeMap<Integer, Open> byProcessId = new TreeMap<>();
     private int lastNumber;
+    private boolean watchesPeers;
 
     /**
      * What ports work by.
@@ -42,7 +44,7 @@ public final class PostgresPort extends AbstractBehavior<PortProtocol.Command> {
             HostServices services) {}
 
     /** A connection and what cancels its statements. */
-    private record Open(CancelKey key, ActorRef<PortConnection.Command> actor) {}
+    private record Open(CancelKey key, String host, ActorRef<PortConnection.Command> actor) {}
 
     private PostgresPort(ActorContext<PortProtocol.Command> context, Setup setup) {
         super(context);
@@ -63,10 +65,12 @@ public final class PostgresPort extends AbstractBehavior<PortProtocol.Command> {
                 .onMessage(PortProtocol.HungUp.class, this::pass)
                 .onMessage(PortProtocol.Cancel.class, this::onCancel)
                 .onMessage(PortProtocol.ConnectionEnded.class, this::onEnded)
+                .onMessage(PortProtocol.PeerLost.class, this::onPeerLost)
                 .build();
     }
 
     private Behavior<PortProtocol.Command> onOpen(PortProtocol.Open open) {
+        watchPeers();
         int processId = nextProcessId();
         CancelKey key = new CancelKey(processId, open.secrets().cancelSecret());
         PortConnection.Setup connection = new PortConnection.Setup(setup, key, open, this::cancel);
@@ -74,9 +78,31 @@ public final class PostgresPort extends AbstractBehavior<PortProtocol.Command> {
                 getContext().spawn(PortConnection.create(connection), "connection-" + processId);
         getContext()
                 .watchWith(actor, new PortProtocol.ConnectionEnded(open.connection(), processId));
-        Open opened = new Open(key, actor);
+        Open opened = new Open(key, open.host(), actor);
         connections.put(open.connection(), opened);
         byProcessId.put(processId, opened);
+        return this;
+    }
+
+    /** Not before the first connection, so that an unused port adds no events to a run. */
+    private void watchPeers() {
+        if (!watchesPeers) {
+            watchesPeers = true;
+            setup.services()
+                    .transport()
+                    .onPeerLost(getContext()
+                            .messageAdapter(
+                                    Transport.PeerLost.class,
+                                    lost -> new PortProtocol.PeerLost(lost.host())));
+        }
+    }
+
+    private Behavior<PortProtocol.Command> onPeerLost(PortProtocol.PeerLost lost) {
+        connections.forEach((number, open) -> {
+            if (open.host().equals(lost.host())) {
+                open.actor().tell(new PortConnection.Heard(new PortProtocol.HungUp(number)));
+            }
+        });
         return this;
     }
 

@@ -101,8 +101,11 @@ final class SessionLink implements NodePort, SessionPort {
         ConnectProtocol.Connect connect = new ConnectProtocol.Connect(
                 request.virtualCluster(), request.user(), "", client, connects, events);
         return identified
-                .flatMap(proven ->
-                        ask(new ConnectProtocol.Admit(connect, setup.client().isLocal(), proven)))
+                .flatMap(proven -> ask(new ConnectProtocol.Admit(
+                        connect,
+                        setup.client().isLocal(),
+                        proven,
+                        setup.client().host())))
                 .map(answer -> this);
     }
 

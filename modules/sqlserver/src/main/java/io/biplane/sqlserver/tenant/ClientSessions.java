@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 
 import io.biplane.base.async.Promise;
+import io.biplane.kernel.host.Transport;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.ast.StatusStatement;
@@ -28,9 +29,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -177,13 +180,13 @@ final class ClientSessions {
         Predicate<Map<String, UserRecord>> holds = users ->
                 asked(users, admit.connect().user(), admit.isLocal()).equals(admit.proven());
         if (holds.test(state.users().directory())) {
-            open(admit.connect(), state.users().directory());
+            open(admit, state.users().directory());
             return;
         }
         // A server that has started since may not know its users yet.
         withUsers(admit, users -> {
             if (holds.test(users)) {
-                open(admit.connect(), users);
+                open(admit, users);
             } else {
                 refuseUnproven(admit.connect());
             }
@@ -256,8 +259,19 @@ final class ClientSessions {
         return isDraining;
     }
 
-    /** @param users empty if the login has not read them */
+    private void open(ConnectProtocol.Admit admit, Map<String, UserRecord> users) {
+        open(admit.connect(), users, transport -> transport.probe(admit.clientHost()));
+    }
+
     private void open(ConnectProtocol.Connect connect, Map<String, UserRecord> users) {
+        open(connect, users, transport -> transport.probe(connect.events()));
+    }
+
+    /** @param users empty if the login has not read them */
+    private void open(
+            ConnectProtocol.Connect connect,
+            Map<String, UserRecord> users,
+            Function<Transport, OptionalLong> probe) {
         // A drain may have told its sessions while the user was read; it would not tell this one.
         if (isTurnedAway(connect)) {
             return;
@@ -290,7 +304,7 @@ final class ClientSessions {
                 context.spawn(SessionActor.create(sessionSetup, client), "session-" + id);
         context.watchWith(session, new TenantServerProtocol.SessionEnded(id));
         open.put(id, session);
-        keepAlive.opened(id, session, connect.events());
+        keepAlive.opened(id, session, probe);
     }
 
     static void refuse(ConnectProtocol.ToServer request, String sqlState, String message) {

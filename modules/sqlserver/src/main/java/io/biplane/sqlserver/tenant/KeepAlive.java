@@ -10,6 +10,7 @@ import io.biplane.sqlserver.session.SessionProtocol;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Ends the sessions of clients that cannot be reached any more, and so their transactions. All
@@ -33,9 +34,11 @@ final class KeepAlive {
 
     /** @param missed probes in a row that were not answered */
     private record Probed(
-            ActorRef<SessionProtocol.Command> session, ActorRef<?> client, long missed) {
+            ActorRef<SessionProtocol.Command> session,
+            Function<Transport, OptionalLong> probe,
+            long missed) {
         Probed missed(long now) {
-            return new Probed(session, client, now);
+            return new Probed(session, probe, now);
         }
     }
 
@@ -44,8 +47,15 @@ final class KeepAlive {
         this.state = state;
     }
 
-    void opened(long id, ActorRef<SessionProtocol.Command> session, ActorRef<?> client) {
-        probed.put(id, new Probed(session, client, 0));
+    /**
+     * @param probe probes the session's connection, with the result of
+     *     {@link Transport#probe(String)}
+     */
+    void opened(
+            long id,
+            ActorRef<SessionProtocol.Command> session,
+            Function<Transport, OptionalLong> probe) {
+        probed.put(id, new Probed(session, probe, 0));
     }
 
     void ended(long id) {
@@ -73,7 +83,7 @@ final class KeepAlive {
     }
 
     private long missed(Probed one) {
-        OptionalLong silentNanos = transport.probe(one.client());
+        OptionalLong silentNanos = one.probe().apply(transport);
         if (silentNanos.isEmpty()) {
             return 0;
         }
