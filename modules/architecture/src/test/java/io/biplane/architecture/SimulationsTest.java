@@ -3,6 +3,7 @@ package io.biplane.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.scenario.timeline.ApplicationFault;
+import io.biplane.scenario.timeline.InstanceFault;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts;
 
@@ -77,7 +78,7 @@ class SimulationsTest {
     }
 
     private static List<VerbFacts> facts(Class<?> verbs) throws ReflectiveOperationException {
-        if (verbs == ApplicationFault.class) {
+        if (verbs == ApplicationFault.class || verbs == InstanceFault.class) {
             return List.of(); // it needs an application, and module junit tests it with one
         }
         if (!verbs.isSealed()) {

@@ -15,6 +15,7 @@ import io.biplane.runner.step.StepEffects;
 import io.biplane.scenario.timeline.ActorName;
 import io.biplane.scenario.timeline.ApplicationFault;
 import io.biplane.scenario.timeline.ClientFault;
+import io.biplane.scenario.timeline.InstanceFault;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ObjectStoreOutage;
@@ -106,6 +107,7 @@ final class FaultVerbs {
         table.add(ClientFault.PauseClients.class, this::pauseClients);
         table.add(ClientFault.ConnectionStorm.class, this::reconnectAll);
         table.add(ApplicationFault.class, FaultVerbs::recordApplicationFault);
+        table.add(InstanceFault.class, new InstanceVerbs(faults, lasting, world)::begin);
         table.add(ObjectStoreOutage.class, this::failObjectStore);
         table.add(MachineFault.ClockJump.class, this::jumpClock);
         table.add(MachineFault.ClockSkew.class, this::skewClock);

@@ -18,6 +18,7 @@ import io.biplane.scenario.model.VirtualClusterSpec;
 import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.ClientFault;
+import io.biplane.scenario.timeline.InstanceFault;
 import io.biplane.scenario.timeline.LinkNoise;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.NetworkFault;
@@ -182,11 +183,21 @@ public final class Translation {
                 || verb instanceof MachineFault.TornTail
                 || verb instanceof MachineFault.LostSync
                 || verb instanceof MachineFault.DamageDisk
+                || verb instanceof InstanceFault
                 || verb instanceof ObjectStoreOutage;
         return isUnfelt ? 0 : Action.STOPS;
     }
 
     private static Subject subject(Verb verb) {
+        if (verb instanceof InstanceFault fault) {
+            return switch (fault.kind()) {
+                case KILL, POWER_OFF, RESTART -> Subject.NODE;
+                case PAUSE -> Subject.PROCESSOR;
+                case ISOLATE -> Subject.LINK;
+                case SLOW_NETWORK -> Subject.LATENCY;
+                case CLOCK_JUMP, CLOCK_SKEW -> Subject.CLOCK;
+            };
+        }
         if (verb instanceof MachineFault.OfClock) {
             return Subject.CLOCK;
         }

@@ -13,6 +13,7 @@ import io.biplane.runner.step.Waiting;
 import io.biplane.scenario.timeline.ApplicationFault;
 import io.biplane.scenario.timeline.ClientFault;
 import io.biplane.scenario.timeline.FaultBudget;
+import io.biplane.scenario.timeline.InstanceFault;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Refusal;
@@ -146,6 +147,8 @@ final class VerbExecutor {
                 all.add(world.loads().hostsOf(fault.load()));
             } else if (verb instanceof ApplicationFault) {
                 all.add(List.of(Border.HOST));
+            } else if (verb instanceof InstanceFault fault) {
+                all.add(List.of(fault.host()));
             } else if (verb instanceof ProcessVerb.MoveNode move) {
                 all.add(List.of(move.to().toString()));
             } else if (verb instanceof NetworkFault.Partition partition) {
@@ -380,6 +383,9 @@ final class VerbExecutor {
     private Optional<String> objection(Firing firing) {
         if (firing.step().verb() instanceof ApplicationFault) {
             return Optional.empty(); // it has happened already
+        }
+        if (firing.step().verb() instanceof InstanceFault) {
+            return Optional.empty(); // the budget protects the cluster
         }
         return guard.objection(
                 firing.step(),

@@ -1,6 +1,7 @@
 package io.biplane.jdbc.hook;
 
 import io.biplane.jdbc.substitute.SimCommonPool;
+import io.biplane.jdbc.thread.AppProcess;
 import io.biplane.jdbc.thread.AppThread;
 import io.biplane.jdbc.thread.Clocks;
 import io.biplane.jdbc.thread.Turns;
@@ -171,6 +172,14 @@ public final class ThreadHooks {
             LockSupport.unpark(thread);
         } else {
             other.unpark();
+        }
+    }
+
+    /** The JVM would run the hook of an instance at its own exit, even after a kill. */
+    @Replaces
+    public static void addShutdownHook(Runtime runtime, Thread hook) {
+        if (AppProcess.ofNewObjects() == null) {
+            runtime.addShutdownHook(hook);
         }
     }
 

@@ -14,14 +14,20 @@ import javax.sql.DataSource;
  * @param port a node, or a load balancer as {@link io.biplane.testbed.border.Border#balancerOf}
  *     names it
  * @param virtualCluster its name within its cluster
+ * @param process connections leave from the machine of the process that {@link Sockets#add} has
+ *     given this number, or for 0 from that of the thread that opens them
  */
-public record JdbcAddress(String port, String virtualCluster) {
+public record JdbcAddress(String port, String virtualCluster, int process) {
+    /** Stands between the port and the process in the argument of the socket factory. */
+    static final String FROM = "@";
+
     /** A URL for pgjdbc. Its host name is never resolved. */
     public String url() {
+        String argument = port + (process == 0 ? "" : FROM + process);
         return "jdbc:postgresql://biplane.invalid:26257/defaultdb?user=root&sslmode=disable"
                 + "&gssEncMode=disable&options=" + encoded("-ccluster=" + virtualCluster)
                 + "&socketFactory=" + SimSocketFactory.class.getName()
-                + (port.isEmpty() ? "" : "&socketFactoryArg=" + encoded(port));
+                + (argument.isEmpty() ? "" : "&socketFactoryArg=" + encoded(argument));
     }
 
     /** pgjdbc's own data source, without a pool. */

@@ -5,6 +5,7 @@ import io.biplane.jdbc.thread.Waits;
 import io.biplane.kernel.network.Endpoint;
 import io.biplane.kernel.network.Network;
 import io.biplane.testbed.border.Border;
+import io.biplane.testbed.client.Loads;
 
 import java.io.IOException;
 import java.net.ConnectException;
@@ -40,14 +41,16 @@ final class NetworkWaits {
     }
 
     /**
-     * Waits until a node's machine answers a SYN, which it does unless it is cut off or has no
-     * power. The load balancer always answers.
+     * Waits until the machine of a node or load balancer answers a SYN from a client's, which it
+     * does unless one is cut off or has no power.
      */
-    static void forHandshake(Network network, String port, long timeoutNanos) throws IOException {
+    static void forHandshake(Network network, String client, String port, long timeoutNanos)
+            throws IOException {
+        String server = Border.isBalancer(port) ? port + Loads.BALANCER : port;
         long deadline = Waits.deadline(timeoutNanos);
-        for (int retry = 0; !Border.isBalancer(port) && !answers(network, port); retry++) {
+        for (int retry = 0; !answers(network, client, server); retry++) {
             long pause = Math.min(TimeUnit.SECONDS.toNanos(1L << retry), Waits.remaining(deadline));
-            until("a connection to " + port, () -> false, pause, () -> {});
+            until("a connection to " + server, () -> false, pause, () -> {});
             if (Waits.remaining(deadline) <= 0) {
                 throw new SocketTimeoutException("Connect timed out");
             }
@@ -62,9 +65,9 @@ final class NetworkWaits {
         return millis <= 0 ? Waits.FOREVER : TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
-    private static boolean answers(Network network, String node) {
-        Endpoint client = network.endpoint(Border.HOST);
-        Endpoint server = network.endpoint(node);
+    private static boolean answers(Network network, String from, String to) {
+        Endpoint client = network.endpoint(from);
+        Endpoint server = network.endpoint(to);
         return network.loss(client, server) < 1 && network.loss(server, client) < 1;
     }
 }

@@ -10,9 +10,14 @@ import java.util.Properties;
 
 /** Sends a run's pgjdbc connections to the simulated cluster, whatever their URL names. */
 public final class Redirect {
+    private static final String OPTIONS = "options";
+
     private Redirect() {}
 
-    /** Applies to the calling thread's run, from now on. The URL is a {@link JdbcAddress}'s. */
+    /**
+     * Applies to the calling thread's run or instance, from now on. The URL is a
+     * {@link JdbcAddress}'s.
+     */
     public static void allTo(String url) {
         URI address = URI.create(url.substring("jdbc:".length()));
         Properties target = target(Objects.requireNonNull(Turns.current()));
@@ -27,19 +32,25 @@ public final class Redirect {
 
     /**
      * The agent passes each URL that pgjdbc has parsed through this. Parameters that a
-     * {@link JdbcAddress} does not have, such as timeouts, stay.
+     * {@link JdbcAddress} does not have, such as timeouts, stay, and so do its {@code options}.
      */
     public static @Nullable Properties apply(@Nullable Properties parsed) {
         Turns turns = Turns.current();
         if (turns != null
                 && parsed != null
                 && !SimSocketFactory.class.getName().equals(parsed.getProperty("socketFactory"))) {
-            parsed.putAll(target(turns));
+            Properties target = target(turns);
+            String own = parsed.getProperty(OPTIONS);
+            parsed.putAll(target);
+            if (own != null && !target.isEmpty()) {
+                // Of two that name a virtual cluster, the later one counts.
+                parsed.setProperty(OPTIONS, own + " " + target.getProperty(OPTIONS));
+            }
         }
         return parsed;
     }
 
     private static Properties target(Turns turns) {
-        return turns.local(Redirect.class, Properties.class, Properties::new);
+        return turns.processLocal(Redirect.class, Properties.class, Properties::new);
     }
 }

@@ -2,12 +2,15 @@ package io.biplane.jdbc.socket;
 
 import io.biplane.jdbc.tap.Tap;
 import io.biplane.jdbc.tap.Wire;
+import io.biplane.jdbc.thread.AppProcess;
 import io.biplane.jdbc.thread.Turns;
 import io.biplane.jdbc.thread.Waits;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.port.PortProtocol;
 import io.biplane.testbed.border.BorderInput;
 import io.biplane.testbed.border.BorderOutput;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,6 +35,7 @@ final class SimSocket extends Socket {
 
     private final Sockets sockets;
     private final long number;
+    private final @Nullable AppProcess process;
     private final Queue<ByteBuffer> received = new ArrayDeque<>();
     private final Tap tap;
     private final InputStream input = new Input();
@@ -48,11 +52,13 @@ final class SimSocket extends Socket {
     private boolean isReset;
     private volatile boolean isClosed;
 
-    SimSocket(Sockets sockets, long number, String port) throws SocketException {
+    SimSocket(Sockets sockets, long number, String port, @Nullable AppProcess process)
+            throws SocketException {
         super((SocketImpl) null);
+        this.process = process;
         this.sockets = sockets;
         this.number = number;
-        this.tap = sockets.taps().open(number, port, new Streams());
+        this.tap = sockets.taps().open(number, port, process, new Streams());
     }
 
     /**
@@ -75,10 +81,21 @@ final class SimSocket extends Socket {
         return true;
     }
 
-    void hangUp() {
+    /** Null unless it leaves from the machine of an instance. */
+    @Nullable
+    AppProcess process() {
+        return process;
+    }
+
+    /** Closes it without a word to the server. */
+    void abandon() {
         isClosed = true;
         tap.close();
-        sockets.send(new BorderInput.HungUp(number));
+    }
+
+    void hangUp() {
+        abandon();
+        sockets.send(process, new BorderInput.HungUp(number));
     }
 
     private int room() {
@@ -97,6 +114,7 @@ final class SimSocket extends Socket {
                 this::close)) {
             throw new SocketTimeoutException("Read timed out");
         }
+        sockets.checkCaller(process);
         ByteBuffer first = received.peek();
         if (isClosed || first == null && isReset) {
             throw new SocketException(isClosed ? "Socket closed" : "Connection reset");
@@ -111,7 +129,7 @@ final class SimSocket extends Socket {
         }
         unreported += count;
         if (unreported >= WINDOW_UPDATE_BYTES) {
-            sockets.send(new BorderInput.Read(number, unreported));
+            sockets.send(process, new BorderInput.Read(number, unreported));
             unreported = 0;
         }
         sockets.answered();
@@ -126,6 +144,7 @@ final class SimSocket extends Socket {
                     () -> room() > 0 || isOver(),
                     Waits.FOREVER,
                     this::close);
+            sockets.checkCaller(process);
             if (isClosed || isReset) {
                 throw new SocketException(isClosed ? "Socket closed" : "Broken pipe");
             }
@@ -134,8 +153,10 @@ final class SimSocket extends Socket {
                 return;
             }
             int count = Math.min(end - next, room());
-            sockets.send(new BorderInput.Received(
-                    number, Bytes.wrap(Arrays.copyOfRange(source, next, next + count))));
+            sockets.send(
+                    process,
+                    new BorderInput.Received(
+                            number, Bytes.wrap(Arrays.copyOfRange(source, next, next + count))));
             inFlight += count;
             next += count;
         }
@@ -163,10 +184,13 @@ final class SimSocket extends Socket {
         return true;
     }
 
-    /** Stays false after the run, so that a later use reaches the message that explains it. */
+    /**
+     * Stays false after the run or the process, so that a later use reaches the message that
+     * explains it.
+     */
     @Override
     public boolean isClosed() {
-        return isClosed && sockets.isOwnThread();
+        return isClosed && sockets.isOwnThread() && (process == null || process.isAlive());
     }
 
     @Override
@@ -234,7 +258,7 @@ final class SimSocket extends Socket {
             isClosedByPeer = true;
             isReset = true;
             received.clear();
-            sockets.send(new BorderInput.HungUp(number));
+            sockets.send(process, new BorderInput.HungUp(number));
         }
     }
 
@@ -248,13 +272,13 @@ final class SimSocket extends Socket {
         @Override
         public int read(byte[] target, int offset, int length) throws IOException {
             Objects.checkFromIndexSize(offset, length, target.length);
-            sockets.checkCaller();
+            sockets.checkCaller(process);
             return length == 0 ? 0 : tap.read(target, offset, length);
         }
 
         @Override
         public int available() throws IOException {
-            sockets.checkCaller();
+            sockets.checkCaller(process);
             return received.stream().mapToInt(ByteBuffer::remaining).sum();
         }
 
@@ -277,7 +301,7 @@ final class SimSocket extends Socket {
                 // pgjdbc's cleaner closes a leaked connection whenever that is collected.
                 return;
             }
-            sockets.checkCaller();
+            sockets.checkCaller(process);
             tap.write(source, offset, length);
         }
 

@@ -16,20 +16,27 @@ public final class SimSocketFactory extends SocketFactory {
     private static final String DEFAULT_CONNECT_TIMEOUT = "10";
 
     private final String port;
+    private final int process;
 
     /** In seconds. pgjdbc rejects a bad value before it asks for a socket. */
     private final String connectTimeout;
 
     /** Called by pgjdbc with the properties of the connection. */
     public SimSocketFactory(Properties properties) {
-        this.port = properties.getProperty("socketFactoryArg", "");
+        String[] argument =
+                properties.getProperty("socketFactoryArg", "").split(JdbcAddress.FROM, -1);
+        this.port = argument[0];
+        this.process = argument.length == 1 ? 0 : Integer.parseInt(argument[1]);
         this.connectTimeout = properties.getProperty("connectTimeout", DEFAULT_CONNECT_TIMEOUT);
     }
 
     @Override
     public Socket createSocket() throws IOException {
         return Sockets.current()
-                .open(port, NetworkWaits.timeout(1_000L * Integer.parseInt(connectTimeout)));
+                .open(
+                        port,
+                        process,
+                        NetworkWaits.timeout(1_000L * Integer.parseInt(connectTimeout)));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.biplane.jdbc.socket;
 
 import io.biplane.jdbc.tap.Taps;
+import io.biplane.jdbc.thread.AppProcess;
 import io.biplane.jdbc.thread.Origin;
 import io.biplane.jdbc.thread.Turns;
 import io.biplane.kernel.sim.Simulation;
@@ -9,8 +10,11 @@ import io.biplane.testbed.border.Border;
 import io.biplane.testbed.border.BorderInput;
 import io.biplane.testbed.border.BorderOutput;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.net.SocketException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,6 +33,7 @@ public final class Sockets {
     private final Simulation simulation;
     private final Listener listener;
     private final Map<Long, SimSocket> open = new TreeMap<>();
+    private final List<AppProcess> processes = new ArrayList<>();
     private final Taps taps;
     private long opened;
 
@@ -84,26 +89,51 @@ public final class Sockets {
         List.copyOf(open.values()).forEach(SimSocket::hangUp);
     }
 
-    SimSocket open(String port, long connectTimeoutNanos) throws IOException {
+    /** Lets a process of an instance connect, and returns its number for a {@link JdbcAddress}. */
+    public int add(AppProcess process) {
+        processes.add(process);
+        return processes.size();
+    }
+
+    /** Forgets the connections of a process that has died. The kernel resets them, if it can. */
+    public void forget(AppProcess dead) {
+        open.values().stream()
+                .filter(socket -> socket.process() == dead)
+                .forEach(SimSocket::abandon);
+        open.values().removeIf(socket -> socket.process() == dead);
+    }
+
+    SimSocket open(String port, int from, long connectTimeoutNanos) throws IOException {
         checkCaller();
-        NetworkWaits.forHandshake(simulation.network(), port, connectTimeoutNanos);
-        SimSocket socket = new SimSocket(this, ++opened, port);
+        if (from > processes.size()) {
+            listener.misused(STALE);
+            throw new SocketException(STALE);
+        }
+        AppProcess process = from == 0 ? AppProcess.current() : processes.get(from - 1);
+        checkCaller(process);
+        NetworkWaits.forHandshake(simulation.network(), hostOf(process), port, connectTimeoutNanos);
+        checkCaller(process);
+        SimSocket socket = new SimSocket(this, ++opened, port, process);
         open.put(opened, socket);
         ConnectionSecrets secrets = new ConnectionSecrets(
                 (int) simulation.random("application.secrets").nextLong(),
                 ConnectionSecrets.NONE.nonce(),
                 ConnectionSecrets.NONE.mockSaltKey());
-        send(new BorderInput.Connected(opened, port, false, secrets));
+        send(process, new BorderInput.Connected(opened, port, false, secrets));
         return socket;
     }
 
     /** Sends to the cluster when time next passes. */
-    void send(BorderInput input) {
+    void send(@Nullable AppProcess process, BorderInput input) {
         if (input instanceof BorderInput.HungUp) {
             open.remove(input.connection());
         }
-        simulation.inbox().submit(Border.CHANNEL, input);
+        simulation.inbox().submit(Border.channelOf(hostOf(process)), input);
         simulation.inbox().drain();
+    }
+
+    private static String hostOf(@Nullable AppProcess process) {
+        return process == null ? Border.HOST : process.host().name();
     }
 
     void answered() {
@@ -114,8 +144,25 @@ public final class Sockets {
         return Turns.current() == turns && !turns.isEnding();
     }
 
+    /** Throws, and fails the test, unless the caller may use a connection of a process. */
+    void checkCaller(@Nullable AppProcess owner) throws SocketException {
+        checkCaller();
+        AppProcess caller = AppProcess.current();
+        if (caller == owner || caller == null && owner != null && owner.isAlive()) {
+            return;
+        }
+        String message = caller == null
+                ? "the test uses an object of " + owner + ". Call an instance with App.call or"
+                        + " App.run, which take its current object and report its death"
+                : caller + " uses a connection of " + (owner == null ? "the test" : owner)
+                        + ". Create each instance's pool in its factory, and do not keep it in a"
+                        + " static field";
+        listener.misused(message);
+        throw new SocketException(message);
+    }
+
     /** Throws, and fails the test, unless the caller is a thread of this run. */
-    void checkCaller() throws SocketException {
+    private void checkCaller() throws SocketException {
         if (isOwnThread()) {
             return;
         }

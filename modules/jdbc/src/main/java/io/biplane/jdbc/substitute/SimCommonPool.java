@@ -19,8 +19,8 @@ import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 
 /**
- * The common pool as an executor. Each run has its own workers, so it may be kept in a static
- * field. Tasks that fork are not simulated.
+ * The common pool as an executor. Each run and instance has its own workers, so it may be kept in a
+ * static field. Tasks that fork are not simulated.
  */
 public final class SimCommonPool extends ForkJoinPool {
     /** The processors that an application sees, so that its pools are the same on any machine. */
@@ -63,7 +63,7 @@ public final class SimCommonPool extends ForkJoinPool {
         if (turns == null) {
             commonPool().execute(task);
         } else {
-            Workers workers = turns.local(this, Workers.class, () -> new Workers(turns));
+            Workers workers = turns.processLocal(this, Workers.class, () -> new Workers(turns));
             workers.tasks.add(task);
             workers.grow();
         }
@@ -107,7 +107,7 @@ public final class SimCommonPool extends ForkJoinPool {
     @Override
     public void close() {}
 
-    /** The queue and threads of one run. A thread ends when it finds no task. */
+    /** The queue and threads of one run or instance. A thread ends when it finds no task. */
     private static final class Workers {
         private final Turns turns;
         private final Queue<Runnable> tasks = new ArrayDeque<>();

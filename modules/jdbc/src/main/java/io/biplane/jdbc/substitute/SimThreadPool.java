@@ -1,5 +1,6 @@
 package io.biplane.jdbc.substitute;
 
+import io.biplane.jdbc.thread.AppProcess;
 import io.biplane.jdbc.thread.Turns;
 import io.biplane.jdbc.thread.Waits;
 
@@ -25,7 +26,13 @@ import java.util.concurrent.TimeoutException;
  * application threads.
  */
 public class SimThreadPool extends ThreadPoolExecutor {
-    private record Factory(ThreadFactory inner) implements ThreadFactory {
+    /** The threads belong to the instance that has created the pool, whoever submits a task. */
+    private record Factory(ThreadFactory inner, @Nullable AppProcess owner)
+            implements ThreadFactory {
+        Factory(ThreadFactory inner) {
+            this(inner, AppProcess.ofNewObjects());
+        }
+
         Factory {
             Objects.requireNonNull(inner);
         }
@@ -33,7 +40,7 @@ public class SimThreadPool extends ThreadPoolExecutor {
         @Override
         public @Nullable Thread newThread(Runnable task) {
             Turns turns = Turns.current();
-            return turns == null ? inner.newThread(task) : turns.newThread(inner, task);
+            return turns == null ? inner.newThread(task) : turns.newThread(inner, task, owner);
         }
     }
 

@@ -109,7 +109,7 @@ public class SimTimer extends Timer {
         if (turns == null || dueMillis < 0 || isCancelled || !(any instanceof SimTimerTask task)) {
             return false;
         }
-        Schedule schedule = turns.local(this, Schedule.class, Schedule::new);
+        Schedule schedule = turns.processLocal(this, Schedule.class, Schedule::new);
         if (schedule.hasFailed) {
             throw new IllegalStateException("Timer already cancelled.");
         }
@@ -124,7 +124,7 @@ public class SimTimer extends Timer {
         return true;
     }
 
-    /** The tasks of one run. */
+    /** The tasks of one run or instance. */
     private final class Schedule {
         private final Queue<Entry> entries = new PriorityQueue<>(
                 Comparator.comparingLong(Entry::dueMillis).thenComparingLong(Entry::number));

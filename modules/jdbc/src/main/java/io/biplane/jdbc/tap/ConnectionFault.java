@@ -21,7 +21,15 @@ public final class ConnectionFault {
         /** The connection is reset before the server gets a statement other than ROLLBACK. */
         DROP_CONNECTION,
         /** A commit is about to be sent. Only the listener acts. */
-        BEFORE_COMMIT
+        BEFORE_COMMIT,
+        /**
+         * A commit has succeeded, and the driver has not seen its reply. Only the listener acts.
+         */
+        AFTER_COMMIT;
+
+        boolean isAfterCommit() {
+            return this == LOSE_COMMIT_REPLY || this == AFTER_COMMIT;
+        }
     }
 
     /**

@@ -2,6 +2,7 @@ package io.biplane.jdbc.tap;
 
 import io.biplane.base.id.NodeId;
 import io.biplane.jdbc.tap.LoggedStatement.State;
+import io.biplane.jdbc.thread.AppProcess;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ public final class ConnectionLog {
 
     private final long number;
     private final String port;
+    private final @Nullable AppProcess process;
     private final Taps taps;
     private final long openedNanos;
     private final List<LoggedStatement> all = new ArrayList<>();
@@ -28,7 +30,8 @@ public final class ConnectionLog {
     private long usedNanos;
     private long idleSinceNanos = Long.MAX_VALUE;
 
-    ConnectionLog(long number, String port, Taps taps) {
+    ConnectionLog(long number, String port, @Nullable AppProcess process, Taps taps) {
+        this.process = process;
         this.number = number;
         this.port = port;
         this.taps = taps;
@@ -43,6 +46,11 @@ public final class ConnectionLog {
     /** The node or load balancer that the application connected to. */
     public String port() {
         return port;
+    }
+
+    /** The name of the instance that it belongs to; empty for a connection of the test. */
+    public Optional<String> instance() {
+        return Optional.ofNullable(process).map(AppProcess::instance);
     }
 
     /** The node that serves the connection; empty before the login has succeeded. */

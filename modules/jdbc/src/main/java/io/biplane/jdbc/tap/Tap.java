@@ -130,12 +130,16 @@ public final class Tap {
         Write write = new Write(log, tables, true);
         ConnectionFault fault = taps.takeAfter(write);
         try {
-            if (fault != null) {
+            if (fault != null && fault.kind() == Kind.LOSE_COMMIT_REPLY) {
                 exchange.lostReply();
                 throw reset(fault);
             }
         } finally {
             taps.committed(write);
+        }
+        if (fault != null) {
+            // Last, since the listener may kill this thread.
+            fault.strike(log);
         }
     }
 

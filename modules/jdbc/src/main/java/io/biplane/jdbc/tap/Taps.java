@@ -1,6 +1,7 @@
 package io.biplane.jdbc.tap;
 
 import io.biplane.jdbc.tap.ConnectionFault.Kind;
+import io.biplane.jdbc.thread.AppProcess;
 
 import org.jspecify.annotations.Nullable;
 
@@ -62,8 +63,8 @@ public final class Taps {
     }
 
     /** Starts to follow a new connection to a node or a load balancer. */
-    public Tap open(long number, String port, Wire wire) {
-        ConnectionLog log = new ConnectionLog(number, port, this);
+    public Tap open(long number, String port, @Nullable AppProcess process, Wire wire) {
+        ConnectionLog log = new ConnectionLog(number, port, process, this);
         if (keepsAll) {
             all.add(log);
         }
@@ -119,14 +120,14 @@ public final class Taps {
             case DROP_CONNECTION -> true;
             case FAIL_COMMIT -> canFail;
             case BEFORE_COMMIT -> write.isCommit();
-            case LOSE_COMMIT_REPLY -> false;
+            case LOSE_COMMIT_REPLY, AFTER_COMMIT -> false;
         });
     }
 
     /** Counts the reply to a commit that has succeeded, and takes the fault that is due at it. */
     @Nullable
     ConnectionFault takeAfter(Write write) {
-        return take(write, kind -> kind == Kind.LOSE_COMMIT_REPLY);
+        return take(write, Kind::isAfterCommit);
     }
 
     private @Nullable ConnectionFault take(Write write, Predicate<Kind> suits) {
@@ -134,7 +135,7 @@ public final class Taps {
         // One that waits for this commit's reply keeps later ones from the commit.
         ConnectionFault due = armed.stream()
                 .filter(fault -> suits.test(fault.kind())
-                        || write.isCommit() && fault.kind() == Kind.LOSE_COMMIT_REPLY)
+                        || write.isCommit() && fault.kind().isAfterCommit())
                 .filter(fault -> fault.isDue(write))
                 .findFirst()
                 .filter(fault -> suits.test(fault.kind()))

@@ -37,6 +37,7 @@ public final class AppThread {
 
     private final Turns turns;
     private final Thread thread;
+    private final @Nullable AppProcess process;
     private final Origin origin = Origin.here(Origin.current());
 
     /** The thread that parks for this one: its carrier until it has started. */
@@ -65,7 +66,8 @@ public final class AppThread {
     private int yields;
     private int unwindings;
 
-    AppThread(Turns turns, Thread thread) {
+    AppThread(Turns turns, Thread thread, @Nullable AppProcess process) {
+        this.process = process;
         this.turns = turns;
         this.thread = thread;
         this.parker = thread;
@@ -86,6 +88,25 @@ public final class AppThread {
 
     Thread thread() {
         return thread;
+    }
+
+    /** Null unless it belongs to an instance. */
+    @Nullable
+    AppProcess process() {
+        return process;
+    }
+
+    /** Whether its instance is dead or paused. At the run's end such a thread unwinds too. */
+    boolean isSuspended() {
+        return process != null && !process.isRunning() && !turns.isEnding();
+    }
+
+    boolean isDead() {
+        return process != null && !process.isAlive();
+    }
+
+    boolean isInitializingClass() {
+        return !initializers.isEmpty();
     }
 
     Origin origin() {
@@ -174,6 +195,7 @@ public final class AppThread {
     boolean canRun() {
         Wait current = wait;
         return current != null
+                && !isSuspended()
                 && (current.deadlineNanos() <= turns.nowNanos()
                         || current.condition().getAsBoolean()
                         || current.kind() == Wait.Kind.INTERRUPTIBLE && isInterrupted())

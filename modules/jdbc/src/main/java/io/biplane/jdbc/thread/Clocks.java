@@ -13,9 +13,13 @@ public final class Clocks {
 
     public static Instant instant() {
         AppThread me = AppThread.current();
-        return me == null
-                ? Instant.now()
-                : Instant.ofEpochSecond(0, me.turns().time().epochNanos() + me.readClock());
+        if (me == null) {
+            return Instant.now();
+        }
+        long trueNanos = me.turns().time().epochNanos() + me.readClock();
+        AppProcess process = me.process();
+        return Instant.ofEpochSecond(
+                0, process == null ? trueNanos : process.host().clock().wallNanos());
     }
 
     public static long currentTimeMillis() {

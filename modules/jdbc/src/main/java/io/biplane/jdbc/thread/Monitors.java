@@ -46,6 +46,7 @@ public final class Monitors {
     public static void signal(AppThread me, Object monitor, boolean isForAll) {
         List<AppThread> waiters = me.turns().threads().stream()
                 .filter(other -> other.awaitedMonitor == monitor && !other.isNotified)
+                .filter(other -> isForAll || !other.isDead())
                 .toList();
         if (isForAll) {
             waiters.forEach(waiter -> waiter.isNotified = true);

@@ -30,6 +30,7 @@ final class Stacks {
     private static String of(AppThread one) {
         Thread thread = one.thread();
         Wait wait = one.wait;
+        AppProcess process = one.process();
         List<StackTraceElement> frames = Arrays.asList(thread.getStackTrace());
         int first = 0;
         // Above the wait lies the code that parks the thread or runs the simulation.
@@ -37,6 +38,7 @@ final class Stacks {
             first = frames.get(i).getClassName().equals(Waits.class.getName()) ? i : first;
         }
         return "\n\"" + thread.getName() + "\"" + (thread.isDaemon() ? " (daemon)" : "")
+                + (process == null ? "" : " of " + process + ",")
                 + (wait == null ? " has the turn" : " waits for " + wait.what())
                 + frames.stream()
                         .skip(first)

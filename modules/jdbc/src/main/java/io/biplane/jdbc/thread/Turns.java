@@ -69,7 +69,7 @@ public final class Turns {
         this.order = streams.apply("application.turns");
         this.random = streams.apply("application.random");
         this.foregroundNanos = time.nowNanos();
-        this.test = new AppThread(this, Thread.currentThread());
+        this.test = new AppThread(this, Thread.currentThread(), null);
         this.holder = test;
         threads.add(test);
         known.put(test.thread(), test);
@@ -125,6 +125,14 @@ public final class Turns {
         return type.cast(locals.computeIfAbsent(key, any -> initial.get()));
     }
 
+    /** Like {@link #local}, but each process of an instance has its own value. */
+    public <T> T processLocal(Object key, Class<T> type, Supplier<T> initial) {
+        AppProcess process = AppProcess.ofNewObjects();
+        return process == null
+                ? local(key, type, initial)
+                : type.cast(process.locals().computeIfAbsent(key, _ -> initial.get()));
+    }
+
     /** Reports from inside the simulation that a {@link Waits#forNetwork} may be over. */
     public void signal() {
         isSignalled = true;
@@ -163,7 +171,7 @@ public final class Turns {
         }
         watchUncaught(thread);
         add(
-                        new AppThread(this, thread),
+                        new AppThread(this, thread, AppProcess.ofNewObjects()),
                         new Wait("its start", () -> true, 0, Wait.Kind.UNINTERRUPTIBLE))
                 .startByCarrier();
     }
@@ -174,12 +182,19 @@ public final class Turns {
      * @return null if the factory returns null or the run is ending
      */
     public @Nullable Thread newThread(ThreadFactory factory, Runnable task) {
+        return newThread(factory, task, AppProcess.ofNewObjects());
+    }
+
+    /** The same for a process. One of another run, as a static pool has, counts as none. */
+    public @Nullable Thread newThread(
+            ThreadFactory factory, Runnable task, @Nullable AppProcess owner) {
         AtomicReference<AppThread> made = new AtomicReference<>();
         Thread thread = isEnding ? null : factory.newThread(() -> run(made, task));
         if (thread != null) {
             watchUncaught(thread);
             made.set(add(
-                    new AppThread(this, thread),
+                    new AppThread(
+                            this, thread, owner != null && owner.turns() == this ? owner : null),
                     new Wait(
                             "its start",
                             () -> thread.getState() != Thread.State.NEW,
@@ -189,9 +204,17 @@ public final class Turns {
         return thread;
     }
 
-    /** Runs a task on a new daemon thread. */
+    /** Runs a task on a new daemon thread of the caller's instance. */
     public void spawn(String name, Runnable task) {
-        Thread thread = newThread(body -> new Thread(body, name), task);
+        startDaemon(newThread(body -> new Thread(body, name), task));
+    }
+
+    /** The same on a thread that belongs to no instance. */
+    public void spawnForTest(String name, Runnable task) {
+        startDaemon(newThread(body -> new Thread(body, name), task, null));
+    }
+
+    private static void startDaemon(@Nullable Thread thread) {
         if (thread != null) {
             thread.setDaemon(true);
             thread.start();
@@ -200,13 +223,14 @@ public final class Turns {
 
     /**
      * Waits for the threads that are not daemons, as the JVM does before it exits. Those that are
-     * idle inside a library do not count.
+     * idle inside a library or belong to an instance do not count.
      *
      * @return the stacks of those that still run after the timeout; empty if there are none
      */
     public String awaitOthers(long timeoutNanos) {
         Supplier<List<AppThread>> left = () -> threads.stream()
-                .filter(one -> one != test && !one.thread().isDaemon() && !libraries.isIdle(one))
+                .filter(one -> one != test && one.process() == null)
+                .filter(one -> !one.thread().isDaemon() && !libraries.isIdle(one))
                 .toList();
         Waits.uninterruptibly("other threads to end", () -> left.get().isEmpty(), timeoutNanos);
         return Stacks.of(left.get());
@@ -340,7 +364,10 @@ public final class Turns {
         boolean isForegroundTimed = false;
         for (AppThread thread : threads) {
             Wait wait = thread.wait;
-            if (wait != null) {
+            if (thread.isSuspended()) {
+                // The simulation may resume or restart its instance.
+                usesNetwork = true;
+            } else if (wait != null) {
                 boolean isTimed = now < wait.deadlineNanos() && wait.deadlineNanos() <= limitNanos;
                 next = isTimed ? Math.min(next, wait.deadlineNanos()) : next;
                 usesNetwork |= wait.kind() == Wait.Kind.NETWORK;

@@ -43,7 +43,7 @@ class TapTest {
     };
 
     private Tap connect(long number) throws IOException {
-        Tap tap = taps.open(number, "n1", wire);
+        Tap tap = taps.open(number, "n1", null, wire);
         requests.i32(9).i16(3).i16(0).u8(0);
         exchange(tap, 'I');
         return tap;

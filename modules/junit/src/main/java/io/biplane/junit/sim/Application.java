@@ -51,6 +51,7 @@ final class Application implements VirtualTime, Sockets.Listener {
     private final Turns turns;
     private final Sockets sockets;
     private final ConnectionReport report;
+    private final Instances instances;
     private final ApplicationFaults faults;
     private final ExecutorService threads = newExecutor();
 
@@ -68,6 +69,7 @@ final class Application implements VirtualTime, Sockets.Listener {
                 this, simulation::random, Math.max(LIMIT_NANOS, run.scenario().horizonNanos()));
         this.sockets = Sockets.install(turns, simulation, border, this);
         this.report = new ConnectionReport(test, sockets.taps());
+        this.instances = new Instances(test, simulation, turns, sockets, border);
         this.faults = new ApplicationFaults(test, simulation, turns, sockets.taps(), report);
     }
 
@@ -114,6 +116,10 @@ final class Application implements VirtualTime, Sockets.Listener {
         return faults;
     }
 
+    Instances instances() {
+        return instances;
+    }
+
     ExecutorService threads() {
         return threads;
     }
@@ -124,6 +130,7 @@ final class Application implements VirtualTime, Sockets.Listener {
         try {
             thrown = body.get().filter(one -> !isUnwinding(one));
             threads.shutdown();
+            closeInstances();
             if (thrown.isEmpty() && !turns.isEnding()) {
                 refuseRunningThreads();
             } else {
@@ -139,6 +146,18 @@ final class Application implements VirtualTime, Sockets.Listener {
         // A misuse or a thread's exception is often why the test itself has failed.
         thrown.ifPresentOrElse(failures::add, () -> failures.addAll(turns.unretrieved()));
         return AlsoFailed.firstOf(failures);
+    }
+
+    private void closeInstances() {
+        if (instances.all().isEmpty()) {
+            return;
+        }
+        faults.expire();
+        try {
+            instances.close();
+        } catch (RunEnded ended) {
+            // Turns.end returns the cause.
+        }
     }
 
     private void noteUncaught(AssertionError escaped) {

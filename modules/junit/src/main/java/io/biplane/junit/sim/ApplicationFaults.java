@@ -8,9 +8,9 @@ import io.biplane.jdbc.tap.Write;
 import io.biplane.jdbc.thread.Turns;
 import io.biplane.jdbc.thread.Waits;
 import io.biplane.junit.instance.TestMistake;
-import io.biplane.junit.shrink.TestTrace;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.runner.api.StepOutcome;
+import io.biplane.scenario.timeline.InstanceFault;
 import io.biplane.scenario.timeline.VerbFacts;
 import io.biplane.testbed.cluster.SimNode;
 
@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The faults that wait for a weak moment of the application. Each gets its step's id when the test
@@ -31,6 +34,8 @@ final class ApplicationFaults {
     /** A drain is maintenance, and the timeline does not count it as a fault. */
     private static final VerbFacts DRAIN = new VerbFacts(
             "drain_under_idle_connection", VerbFacts.Course.MOMENT, false, VerbFacts.Effect.NONE);
+
+    private static final String HEALED = "it was healed";
 
     private final RunningTest test;
     private final Simulation simulation;
@@ -75,19 +80,55 @@ final class ApplicationFaults {
      * @param table to which their transactions must write; empty for any
      */
     Fault atStatement(ConnectionFault.Kind kind, Optional<String> table, int among) {
+        return atStatement(
+                ConnectionSteps.factsOf(kind), kind, table, among, _ -> true, Armed::struck);
+    }
+
+    /**
+     * Arms the fault that is called next, for one of the next {@code among} commits of its
+     * instance.
+     */
+    InstanceFaults atCommit(ConnectionFault.Kind moment, Optional<String> table, int among) {
+        Runnable finish = test.unfinished("beforeCommit(…) or afterCommit(…) alone injects nothing:"
+                + " add a fault, such as .kill(app)");
+        return new InstanceFaultCalls() {
+            @Override
+            Fault inject(InstanceFault verb, OptionalLong forNanos) {
+                finish.run();
+                Optional<String> name =
+                        Optional.of(Instances.here().on(verb.host()).name());
+                return atStatement(
+                        verb.facts(),
+                        moment,
+                        table,
+                        among,
+                        connection -> connection.instance().equals(name),
+                        (fault, connection) -> fault.strikeInstance(
+                                InstanceSteps.atCommit(verb, moment), forNanos, connection));
+            }
+        };
+    }
+
+    private Fault atStatement(
+            VerbFacts facts,
+            ConnectionFault.Kind kind,
+            Optional<String> table,
+            int among,
+            Predicate<ConnectionLog> isAimedAt,
+            BiConsumer<Armed, ConnectionLog> strike) {
         Optional<String> name = table.map(Write::tableName);
         if (name.filter(String::isEmpty).isPresent()) {
             throw RunningTest.mistake(new TestMistake("'" + table.orElseThrow()
                     + "' is not a table's name: write one such as \"orders\", or leave it out"));
         }
-        VerbFacts facts = ConnectionSteps.factsOf(kind);
         return arm(facts, fault -> {
             int skips = fault.random.nextInt(among);
             ConnectionFault waiting = new ConnectionFault(
                     kind,
-                    write -> name.stream().allMatch(write.tables()::contains),
+                    write -> isAimedAt.test(write.connection())
+                            && name.stream().allMatch(write.tables()::contains),
                     skips,
-                    fault::struck);
+                    connection -> strike.accept(fault, connection));
             fault.waiting = waiting;
             fault.table = name;
             String unit = kind == ConnectionFault.Kind.DROP_CONNECTION ? "statement" : "commit";
@@ -102,7 +143,14 @@ final class ApplicationFaults {
     Fault random() {
         if (randomFaults == null) {
             randomFaults = new RandomFaults(
-                    test, simulation.random("application.faults"), turns, taps, report, steps);
+                    test,
+                    new RandomPlan(
+                            simulation.random("application.faults"),
+                            simulation.random("application.instance-faults")),
+                    turns,
+                    taps,
+                    report,
+                    steps);
         }
         randomFaults.start();
         return randomFaults;
@@ -121,7 +169,7 @@ final class ApplicationFaults {
             int skips = fault.random.nextInt(among);
             long due = taps.commitCount() + skips;
             fault.awaited = "an idle connection" + (skips == 0 ? "" : " after commit " + skips);
-            turns.spawn("chaos-" + fault.id, () -> {
+            turns.spawnForTest("chaos-" + fault.id, () -> {
                 Waits.uninterruptibly(
                         "an idle connection",
                         () -> !fault.isPending
@@ -151,14 +199,19 @@ final class ApplicationFaults {
         Armed fault = new Armed(id, facts);
         armed.add(fault);
         arming.accept(fault);
-        test.runUntil(test.nowNanos() + TestTrace.STEP_NANOS);
+        test.awaitStep();
         return fault;
     }
 
     /** Withdraws the faults that have not struck. */
     void withdrawAll() {
         stopRandom();
-        armed.forEach(Armed::withdraw);
+        armed.forEach(fault -> fault.withdraw(HEALED));
+    }
+
+    /** Keeps the faults that wait from striking what runs after the test. */
+    void expire() {
+        armed.forEach(fault -> fault.withdraw("the test ended"));
     }
 
     /** Records the faults that never struck. Called after the application's threads have ended. */
@@ -180,7 +233,9 @@ final class ApplicationFaults {
         private @Nullable ConnectionFault waiting;
         private boolean isPending = true;
         private boolean isDrainStarting;
-        private @Nullable Fault drain;
+
+        /** What goes on after it has struck. */
+        private @Nullable Fault lasting;
 
         Armed(String id, VerbFacts facts) {
             this.id = id;
@@ -202,16 +257,27 @@ final class ApplicationFaults {
             steps.expect();
             report.struckIdle(id, connection);
             // The seed chose the moment, so another fault or the test's end may cut it short.
-            drain = RunChaos.inject(test, id, "drain: " + node.name(), StepOutcome.Ending.values());
+            lasting =
+                    RunChaos.inject(test, id, "drain: " + node.name(), StepOutcome.Ending.values());
             isDrainStarting = false;
         }
 
-        void withdraw() {
+        /** Runs on the thread that commits, which goes on only if the fault lets it. */
+        void strikeInstance(InstanceFault verb, OptionalLong forNanos, ConnectionLog connection) {
+            isPending = false;
+            claim(true);
+            steps.expect();
+            report.struck(id, connection);
+            lasting = InstanceSteps.begin(test, id, verb, forNanos);
+            test.awaitStep();
+        }
+
+        void withdraw(String event) {
             if (waiting != null) {
                 waiting.withdraw();
             }
             if (waiting == null || !waiting.isUnderWay()) {
-                miss("it was healed");
+                miss(event);
             }
         }
 
@@ -238,15 +304,15 @@ final class ApplicationFaults {
 
         @Override
         public boolean isOver() {
-            return !isPending && !isDrainStarting && (drain == null || drain.isOver());
+            return !isPending && !isDrainStarting && (lasting == null || lasting.isOver());
         }
 
         @Override
         public void heal() {
-            withdraw();
+            withdraw(HEALED);
             Waits.uninterruptibly("a drain to begin", () -> !isDrainStarting, Waits.FOREVER);
-            if (drain != null) {
-                drain.heal();
+            if (lasting != null) {
+                lasting.heal();
             }
         }
     }

@@ -7,7 +7,7 @@ import io.biplane.junit.instance.TestMistake;
  * {@code leaseholder(main.kv)}, {@code any_node}, {@code [n1, n2]}. Two steps with
  * {@code follower(main.kv)} mean the same node for as long as that runs and follows.
  */
-public interface Chaos {
+public interface Chaos extends InstanceFaults {
     /**
      * Begins now any step that a scenario file can have, written without trigger and id:
      * {@code slow_disk: { node: n2, sync: 100ms }, for: 5s}. If nobody has a role that it names, as
@@ -59,6 +59,9 @@ public interface Chaos {
      * fail with 40001, dropped connections, and nodes that are killed, paused or stopped for up to
      * three seconds. Each is a step of its own. At most two strike within ten virtual seconds, so
      * that a transaction succeeds by its third attempt.
+     *
+     * <p>If the test has {@link Apps instances}, half of the faults are {@link InstanceFaults} of 1
+     * to 40 seconds, one at a time.
      *
      * <p>It needs a test that takes a {@code DataSource} or {@link Database}, and transactions that
      * write. The call returns at once. {@link Fault#heal} ends the faults.
@@ -145,6 +148,49 @@ public interface Chaos {
     /** Drains the node of an idle connection as soon as there is one. */
     default Fault drainUnderIdleConnection() {
         return drainUnderIdleConnection(1);
+    }
+
+    /**
+     * Aims the next fault at the moment before its instance sends a commit that writes:
+     * {@code chaos.beforeCommit("jobs", 5).pause(a, "40s")}. An auto-committed write counts even if
+     * it will change no row.
+     *
+     * @param among the seed chooses one of this many coming commits of the instance
+     */
+    InstanceFaults beforeCommit(int among);
+
+    /** Like {@link #beforeCommit(int)}, at the instance's next commit. */
+    default InstanceFaults beforeCommit() {
+        return beforeCommit(1);
+    }
+
+    /** Like {@link #beforeCommit(int)}, among the transactions that write to a table. */
+    InstanceFaults beforeCommit(String table, int among);
+
+    /** Like {@link #beforeCommit(int)}, at the instance's next commit that writes to a table. */
+    default InstanceFaults beforeCommit(String table) {
+        return beforeCommit(table, 1);
+    }
+
+    /**
+     * Aims the next fault at the moment when a commit of its instance has written and succeeded,
+     * and the application does not know yet: {@code chaos.afterCommit("outbox", 5).kill(a)}.
+     *
+     * @param among the seed chooses one of this many coming commits of the instance
+     */
+    InstanceFaults afterCommit(int among);
+
+    /** Like {@link #afterCommit(int)}, at the instance's next commit. */
+    default InstanceFaults afterCommit() {
+        return afterCommit(1);
+    }
+
+    /** Like {@link #afterCommit(int)}, among the transactions that write to a table. */
+    InstanceFaults afterCommit(String table, int among);
+
+    /** Like {@link #afterCommit(int)}, at the instance's next commit that writes to a table. */
+    default InstanceFaults afterCommit(String table) {
+        return afterCommit(table, 1);
     }
 
     /**

@@ -85,9 +85,10 @@ final class ConnectionReport {
                 : connection.node().flatMap(cluster::nodeOf);
     }
 
-    /** {@code connection 3 to n2}. */
+    /** {@code connection 3 to n2}, or {@code connection 3 from a to n2} for an instance. */
     String nameOf(ConnectionLog connection) {
         return "connection " + connection.number()
+                + connection.instance().map(name -> " from " + name).orElse("")
                 + nodeOf(connection).map(node -> " to " + node.name()).orElse("");
     }
 

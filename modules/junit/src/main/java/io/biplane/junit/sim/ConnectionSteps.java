@@ -4,10 +4,7 @@ import io.biplane.jdbc.tap.ConnectionFault;
 import io.biplane.jdbc.tap.ConnectionLog;
 import io.biplane.junit.shrink.TestTrace;
 import io.biplane.runner.api.StepOutcome;
-import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.ApplicationFault;
-import io.biplane.scenario.timeline.StepTrigger;
-import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts;
 
 import org.jspecify.annotations.NullMarked;
@@ -59,14 +56,6 @@ final class ConnectionSteps {
 
     private void begin(String id, ApplicationFault fault) {
         hasAny = true;
-        test.run()
-                .begin(test.trace()
-                        .begins(new TimelineStep(
-                                id,
-                                id,
-                                new StepTrigger.At(test.nowNanos()),
-                                fault,
-                                OptionalLong.empty(),
-                                new SourcePosition("Chaos", 1, 1, ""))));
+        test.beginStep(id, fault, OptionalLong.empty());
     }
 }

@@ -23,7 +23,8 @@ public final class Injected {
             new RunChaos(),
             new RunLoad(Optional.empty()),
             (History) Injected::history,
-            RunDatabase.MAIN);
+            RunDatabase.MAIN,
+            new RunApps());
 
     /** Name of the random stream that is a test's own. */
     public static final String RANDOM_STREAM = "test";
@@ -36,11 +37,12 @@ public final class Injected {
             Chaos.class,
             Load.class,
             History.class,
-            Database.class);
+            Database.class,
+            Apps.class);
 
     /** The types that make a test one of an application, with threads that take turns. */
     private static final List<Class<?>> OF_APPLICATIONS =
-            List.of(Database.class, DataSource.class, ExecutorService.class);
+            List.of(Database.class, Apps.class, DataSource.class, ExecutorService.class);
 
     private Injected() {}
 
@@ -90,7 +92,7 @@ public final class Injected {
         Application application = Application.current();
         if (type == DataSource.class) {
             return application == null
-                    ? new JdbcAddress("", "system").dataSource()
+                    ? new JdbcAddress("", "system", 0).dataSource()
                     : RunDatabase.MAIN.dataSource();
         }
         if (type == ExecutorService.class) {

@@ -1,6 +1,5 @@
 package io.biplane.junit.sim;
 
-import io.biplane.base.random.SimRandom;
 import io.biplane.jdbc.tap.ConnectionFault;
 import io.biplane.jdbc.tap.ConnectionLog;
 import io.biplane.jdbc.tap.Taps;
@@ -9,6 +8,7 @@ import io.biplane.jdbc.thread.Turns;
 import io.biplane.jdbc.thread.Waits;
 import io.biplane.junit.shrink.TestTrace;
 import io.biplane.runner.api.StepOutcome;
+import io.biplane.scenario.timeline.InstanceFault;
 import io.biplane.testbed.border.Border;
 import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.SimCluster;
@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -45,6 +46,9 @@ final class RandomFaults implements Fault {
      * No fault follows a node's for so long. Our choice: its outage, a failover and the retries.
      */
     private static final long RECOVERY_NANOS = 30_000_000_000L;
+
+    /** No fault follows the end of an instance's for so long. Our choice: time for its factory. */
+    private static final long RESTART_NANOS = 5_000_000_000L;
 
     private static final int NODES_MIN = 3;
 
@@ -72,7 +76,7 @@ final class RandomFaults implements Fault {
 
     RandomFaults(
             RunningTest test,
-            SimRandom random,
+            RandomPlan plan,
             Turns turns,
             Taps taps,
             ConnectionReport report,
@@ -82,7 +86,7 @@ final class RandomFaults implements Fault {
         this.taps = taps;
         this.report = report;
         this.steps = steps;
-        this.plan = new RandomPlan(random);
+        this.plan = plan;
         this.next = plan.next();
         taps.onCommitted(this::armDue);
     }
@@ -117,6 +121,9 @@ final class RandomFaults implements Fault {
     }
 
     private ConnectionFault fault(String id, RandomPlan.Entry entry) {
+        if (entry.ofInstance().isPresent() && !Instances.here().all().isEmpty()) {
+            return ofInstance(id, entry.ofInstance().get());
+        }
         return switch (entry.kind()) {
             case LOSE_COMMIT_REPLY ->
                 ofConnection(id, ConnectionFault.Kind.LOSE_COMMIT_REPLY, _ -> true);
@@ -132,6 +139,33 @@ final class RandomFaults implements Fault {
                         0,
                         connection -> beginOutage(id, entry, connection));
         };
+    }
+
+    private ConnectionFault ofInstance(String id, RandomPlan.OfInstance planned) {
+        ConnectionFault.Kind moment = planned.isBefore()
+                ? ConnectionFault.Kind.BEFORE_COMMIT
+                : ConnectionFault.Kind.AFTER_COMMIT;
+        Consumer<ConnectionLog> listener = connection -> {
+            InstanceFault verb = InstanceSteps.verb(
+                    planned.kind(),
+                    Instances.here().named(connection.instance().orElseThrow()),
+                    planned.amount());
+            calmUntilNanos = test.nowNanos() + planned.forNanos() + RESTART_NANOS;
+            test.claims().add(CLAIM, true);
+            steps.expect();
+            report.struck(id, connection);
+            outages.add(InstanceSteps.begin(
+                    test,
+                    id,
+                    InstanceSteps.atCommit(verb, moment),
+                    OptionalLong.of(planned.forNanos())));
+            test.awaitStep();
+        };
+        return new ConnectionFault(
+                moment,
+                write -> write.connection().instance().isPresent() && mayStrike(STRIKES_MAX - 1),
+                0,
+                listener);
     }
 
     private ConnectionFault ofConnection(
@@ -173,7 +207,7 @@ final class RandomFaults implements Fault {
     private void beginOutage(String id, RandomPlan.Entry entry, ConnectionLog connection) {
         RandomPlan.Outage outage = entry.outage();
         calmUntilNanos = test.nowNanos() + RECOVERY_NANOS;
-        turns.spawn("chaos-" + id, () -> {
+        turns.spawnForTest("chaos-" + id, () -> {
             Waits.uninterruptibly("the moment of a fault", () -> !isOn, outage.delayNanos());
             spareCluster(connection).filter(_ -> isOn).ifPresent(cluster -> {
                 List<SimNode> nodes = Availability.members(cluster);

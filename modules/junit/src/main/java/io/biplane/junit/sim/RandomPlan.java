@@ -1,10 +1,12 @@
 package io.biplane.junit.sim;
 
 import io.biplane.base.random.SimRandom;
+import io.biplane.scenario.timeline.InstanceFault;
 
 import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The endless list of faults that one seed has for {@link Chaos#random}. It does not depend on what
@@ -42,7 +44,29 @@ final class RandomPlan {
 
     private static final long OUTAGE_MILLIS_MAX = 3_000;
 
+    /** A kind is chosen as often as it stands here. */
+    private static final List<InstanceFault.Kind> INSTANCE_KINDS = List.of(
+            InstanceFault.Kind.KILL,
+            InstanceFault.Kind.KILL,
+            InstanceFault.Kind.KILL,
+            InstanceFault.Kind.PAUSE,
+            InstanceFault.Kind.PAUSE,
+            InstanceFault.Kind.PAUSE,
+            InstanceFault.Kind.POWER_OFF,
+            InstanceFault.Kind.ISOLATE,
+            InstanceFault.Kind.SLOW_NETWORK,
+            InstanceFault.Kind.CLOCK_JUMP,
+            InstanceFault.Kind.CLOCK_JUMP,
+            InstanceFault.Kind.CLOCK_SKEW);
+
+    /** Of faults and of clock jumps. The longest outlast the usual leases. */
+    private static final List<Integer> INSTANCE_SECONDS = List.of(1, 2, 5, 10, 20, 40);
+
+    private static final List<Integer> DELAY_MILLIS = List.of(20, 100, 500);
+    private static final List<Integer> SKEW_PPM = List.of(1_000, 10_000, 100_000);
+
     private final SimRandom random;
+    private final SimRandom instances;
     private final int spacing;
     private int count;
 
@@ -63,8 +87,17 @@ final class RandomPlan {
      * @param number from 1
      * @param gap how many commits succeed between the previous fault's transaction and its own
      * @param outage used by the faults of nodes only
+     * @param ofInstance takes its place in a test with instances
      */
-    record Entry(int number, int gap, Kind kind, Outage outage) {}
+    record Entry(int number, int gap, Kind kind, Outage outage, Optional<OfInstance> ofInstance) {}
+
+    /**
+     * A fault of the instance that commits.
+     *
+     * @param amount as in {@link InstanceFault}
+     * @param isBefore whether it strikes before the commit is sent, or after it has succeeded
+     */
+    record OfInstance(InstanceFault.Kind kind, double amount, long forNanos, boolean isBefore) {}
 
     /**
      * The details of a node's fault.
@@ -75,7 +108,8 @@ final class RandomPlan {
      */
     record Outage(long delayNanos, long millis, boolean isOfGateway, int node) {}
 
-    RandomPlan(SimRandom random) {
+    RandomPlan(SimRandom random, SimRandom instances) {
+        this.instances = instances;
         this.random = random;
         this.spacing = SPACINGS.get(random.nextInt(SPACINGS.size()));
     }
@@ -90,6 +124,24 @@ final class RandomPlan {
                         random.nextLong(DELAY_NANOS_MAX),
                         random.between(OUTAGE_MILLIS_MIN, OUTAGE_MILLIS_MAX),
                         random.chance(0.5),
-                        random.nextInt(Integer.MAX_VALUE)));
+                        random.nextInt(Integer.MAX_VALUE)),
+                instances.chance(0.5) ? Optional.of(ofInstance()) : Optional.empty());
+    }
+
+    private OfInstance ofInstance() {
+        InstanceFault.Kind kind = anyOf(INSTANCE_KINDS);
+        int sign = instances.chance(0.5) ? 1 : -1;
+        double amount = switch (kind) {
+            case KILL, POWER_OFF, RESTART, PAUSE, ISOLATE -> 0;
+            case SLOW_NETWORK -> anyOf(DELAY_MILLIS) * 1e6;
+            case CLOCK_JUMP -> anyOf(INSTANCE_SECONDS) * 1e9 * sign;
+            case CLOCK_SKEW -> anyOf(SKEW_PPM) * sign;
+        };
+        return new OfInstance(
+                kind, amount, anyOf(INSTANCE_SECONDS) * 1_000_000_000L, instances.chance(0.5));
+    }
+
+    private <T> T anyOf(List<T> choices) {
+        return choices.get(instances.nextInt(choices.size()));
     }
 }

@@ -8,6 +8,7 @@ import io.biplane.node.drain.DrainOptions;
 import io.biplane.runner.api.StepOutcome;
 import io.biplane.runner.step.DisruptedNode;
 import io.biplane.scenario.language.StepReader;
+import io.biplane.scenario.timeline.InstanceFault;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
@@ -21,13 +22,14 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Steps added to the timeline of the thread's run. */
-final class RunChaos implements Chaos {
+final class RunChaos extends InstanceFaultCalls implements Chaos {
     /** What takes a node out of service, at once or in its own time. */
     private static final Set<Effect> LEAVING =
             EnumSet.of(Effect.DRAINS, Effect.DRAINS_AND_ENDS, Effect.ENDS);
@@ -100,6 +102,42 @@ final class RunChaos implements Chaos {
     public Fault dropConnection(String table, int among) {
         return ApplicationFaults.here("dropConnection", among)
                 .atStatement(ConnectionFault.Kind.DROP_CONNECTION, Optional.of(table), among);
+    }
+
+    @Override
+    public InstanceFaults beforeCommit(int among) {
+        return ApplicationFaults.here("beforeCommit", among)
+                .atCommit(ConnectionFault.Kind.BEFORE_COMMIT, Optional.empty(), among);
+    }
+
+    @Override
+    public InstanceFaults beforeCommit(String table, int among) {
+        return ApplicationFaults.here("beforeCommit", among)
+                .atCommit(ConnectionFault.Kind.BEFORE_COMMIT, Optional.of(table), among);
+    }
+
+    @Override
+    public InstanceFaults afterCommit(int among) {
+        return ApplicationFaults.here("afterCommit", among)
+                .atCommit(ConnectionFault.Kind.AFTER_COMMIT, Optional.empty(), among);
+    }
+
+    @Override
+    public InstanceFaults afterCommit(String table, int among) {
+        return ApplicationFaults.here("afterCommit", among)
+                .atCommit(ConnectionFault.Kind.AFTER_COMMIT, Optional.of(table), among);
+    }
+
+    @Override
+    Fault inject(InstanceFault verb, OptionalLong forNanos) {
+        RunningTest test = RunningTest.here();
+        String id = test.trace().nextStep();
+        if (test.trace().typed(id, verb.name()).isEmpty()) {
+            return leftOut(test);
+        }
+        Fault fault = InstanceSteps.begin(test, id, verb, forNanos);
+        test.awaitStep();
+        return fault;
     }
 
     @Override

@@ -15,10 +15,16 @@ import javax.sql.DataSource;
  *
  * @param named the virtual cluster; empty for the test's
  * @param gateway the node; empty for the load balancer
+ * @param process as in {@link JdbcAddress}
  */
 @NullMarked
-record RunDatabase(Optional<String> named, Optional<String> gateway) implements Database {
-    static final RunDatabase MAIN = new RunDatabase(Optional.empty(), Optional.empty());
+record RunDatabase(Optional<String> named, Optional<String> gateway, int process)
+        implements Database {
+    static final RunDatabase MAIN = new RunDatabase(Optional.empty(), Optional.empty(), 0);
+
+    RunDatabase from(int other) {
+        return new RunDatabase(named, gateway, other);
+    }
 
     @Override
     public String url() {
@@ -32,13 +38,15 @@ record RunDatabase(Optional<String> named, Optional<String> gateway) implements 
 
     @Override
     public Database node(String node) {
-        return new RunDatabase(named, Optional.of(new RunCluster().node(node).name()));
+        return new RunDatabase(named, Optional.of(new RunCluster().node(node).name()), process);
     }
 
     @Override
     public Database virtualCluster(String name) {
         return new RunDatabase(
-                Optional.of(new RunCluster().virtualCluster(name).name()), Optional.empty());
+                Optional.of(new RunCluster().virtualCluster(name).name()),
+                Optional.empty(),
+                process);
     }
 
     private JdbcAddress address() {
@@ -47,6 +55,7 @@ record RunDatabase(Optional<String> named, Optional<String> gateway) implements 
         String name = named.orElseGet(test::mainVirtualCluster);
         return new JdbcAddress(
                 gateway.orElseGet(() -> Border.balancerOf(clusters.of(name))),
-                clusters.addressOf(name));
+                clusters.addressOf(name),
+                process);
     }
 }

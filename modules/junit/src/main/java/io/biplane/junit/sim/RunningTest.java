@@ -15,12 +15,16 @@ import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.LoadSpec;
+import io.biplane.scenario.source.SourcePosition;
+import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.scenario.timeline.Verb;
 import io.biplane.testbed.result.FaultWindow;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
@@ -220,6 +224,22 @@ public final class RunningTest {
         } else {
             Waits.uninterruptibly("time to pass", () -> false, atNanos - nowNanos());
         }
+    }
+
+    /** Adds a step that no text describes to the timeline. It fires when time next passes. */
+    void beginStep(String id, Verb verb, OptionalLong forNanos) {
+        run().begin(trace.begins(new TimelineStep(
+                id,
+                id,
+                new StepTrigger.At(nowNanos()),
+                verb,
+                forNanos,
+                new SourcePosition("Chaos", 1, 1, ""))));
+    }
+
+    /** Lets the time pass in which a step fires. */
+    void awaitStep() {
+        runUntil(nowNanos() + TestTrace.STEP_NANOS);
     }
 
     /** Runs the simulation, and nothing else, up to an instant. */

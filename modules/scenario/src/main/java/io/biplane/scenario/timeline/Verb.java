@@ -19,6 +19,7 @@ public sealed interface Verb
                 NetworkFault,
                 ClientFault,
                 ApplicationFault,
+                InstanceFault,
                 ObjectStoreOutage,
                 Remedy,
                 MarkVerb {

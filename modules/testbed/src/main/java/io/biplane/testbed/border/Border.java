@@ -12,6 +12,7 @@ import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -37,6 +38,10 @@ public final class Border {
 
     private final Simulation simulation;
     private final SimClusters clusters;
+    private final Function<SimCluster, String> homes;
+
+    /** The actor systems that carry connections, by the names of their machines. */
+    private final Map<String, ActorSystem<Outside.Command>> carriers = new TreeMap<>();
 
     /**
      * Adds the machine outside.
@@ -46,6 +51,7 @@ public final class Border {
      */
     public Border(SimClusters clusters, LinkSpec link, Function<SimCluster, String> homes) {
         this.clusters = clusters;
+        this.homes = homes;
         this.simulation = clusters.all().get(0).simulation();
         Host outside = simulation.addHost(HOST, HostSpec.defaults().cores(CORES));
         for (Host host : simulation.hosts()) {
@@ -54,20 +60,50 @@ public final class Border {
                 simulation.network().link(host.name(), HOST, Optional.of(link));
             }
         }
+        boot(outside, _ -> List.of());
+        onProcess((node, isUp) -> {
+            if (isUp) {
+                simulation.after(
+                        0,
+                        () -> carriers.values()
+                                .forEach(system -> system.tell(new Outside.StartedAnew(node))));
+            }
+        });
+        simulation.trace().onStateChange(event -> {
+            if (event instanceof TraceEvent.Fault fault && fault.endsProcess()) {
+                carriers.remove(fault.host());
+            }
+        });
+    }
+
+    /**
+     * Boots a machine with the process that carries the connections of its clients. Their input
+     * goes to {@link #channelOf} the machine, and their output to {@link #onOutput}.
+     *
+     * @param nearest a cluster's nodes in groups of equal distance, the nearest first; empty if all
+     *     are equally near
+     */
+    public void boot(Host host, Function<SimCluster, List<List<String>>> nearest) {
         Map<String, Outside.Backend> backends = new TreeMap<>();
         for (SimCluster cluster : clusters.all()) {
             backends.put(
                     balancerOf(cluster),
-                    new Outside.Backend(Loads.balancerOf(cluster), homes.apply(cluster)));
+                    new Outside.Backend(
+                            Loads.balancerOf(cluster),
+                            homes.apply(cluster),
+                            nearest.apply(cluster)));
         }
         ActorSystem<Outside.Command> system =
-                outside.boot(services -> Outside.create(services, simulation.egress(), backends));
-        simulation.inbox().onInput(CHANNEL, input -> system.tell((BorderInput) input));
-        onProcess((node, isUp) -> {
-            if (isUp) {
-                simulation.after(0, () -> system.tell(new Outside.StartedAnew(node)));
-            }
-        });
+                host.boot(services -> Outside.create(services, simulation.egress(), backends));
+        carriers.put(host.name(), system);
+        simulation
+                .inbox()
+                .onInput(channelOf(host.name()), input -> system.tell((BorderInput) input));
+    }
+
+    /** The inbox's channel for the sockets of a machine. */
+    public static String channelOf(String host) {
+        return host.equals(HOST) ? CHANNEL : CHANNEL + "." + host;
     }
 
     /**

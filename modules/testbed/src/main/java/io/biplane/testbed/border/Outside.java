@@ -78,8 +78,9 @@ final class Outside extends AbstractBehavior<Outside.Command> {
      *
      * @param balancer host of the load balancer
      * @param virtualCluster whose health it asks for
+     * @param nearest as in {@link LoadBalancer.Pick}
      */
-    record Backend(String balancer, String virtualCluster) {}
+    record Backend(String balancer, String virtualCluster, List<List<String>> nearest) {}
 
     /** One connection. */
     private static final class Line {
@@ -173,7 +174,7 @@ final class Outside extends AbstractBehavior<Outside.Command> {
                                         : backend.virtualCluster(),
                                 avoided,
                                 Math.toIntExact(connection),
-                                List.of(),
+                                backend.nearest(),
                                 picks));
     }
 

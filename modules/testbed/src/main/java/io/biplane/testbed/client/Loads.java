@@ -50,7 +50,7 @@ import java.util.stream.Stream;
 public final class Loads {
     private static final String CLIENTS = "clients-";
     /** Host of a cluster's load balancer; the cluster's name is before it where it has one. */
-    private static final String BALANCER = "lb";
+    public static final String BALANCER = "lb";
     /** Cores of machines outside the cluster: enough never to matter. */
     private static final int OUTSIDE_CORES = 64;
 
@@ -64,6 +64,7 @@ public final class Loads {
     private static final Pattern PLACEHOLDER = Pattern.compile("'[^']*'|\"[^\"]*\"|\\$([0-9]+)");
 
     private final List<String> otherClientHosts = new ArrayList<>();
+    private final Map<String, Runnable> instanceStarts = new TreeMap<>();
     private final SimClusters clusters;
     private final Simulation simulation;
     private final LinkSpec link;
@@ -167,10 +168,15 @@ public final class Loads {
     }
 
     private Host addHost(String name, Optional<String> region) {
+        Host added = addLinkedHost(name, region);
+        simulation.network().endpoint(name).connectPerSession();
+        return added;
+    }
+
+    private Host addLinkedHost(String name, Optional<String> region) {
         HostSpec spec = HostSpec.defaults().cores(OUTSIDE_CORES);
         Host added = simulation.addHost(name, region.map(spec::region).orElse(spec));
         Network network = simulation.network();
-        network.endpoint(name).connectPerSession();
         for (Host host : simulation.hosts()) {
             if (!host.name().equals(name)) {
                 // A link of its own is exempt from the loss between nodes.
@@ -193,17 +199,18 @@ public final class Loads {
 
     /** The nodes of a client's region, then the others in groups of equal mean latency. */
     private List<List<String>> nearest(LoadConfig load, int client) {
-        if (load.regions().isEmpty()) {
+        return nearest(clusterOf(load), hostOf(load, client), load.regionOf(client));
+    }
+
+    /** The same for the clients on a machine; empty if that has no region. */
+    public List<List<String>> nearest(SimCluster cluster, String host, Optional<String> region) {
+        if (region.isEmpty()) {
             return List.of();
         }
         TreeMap<Long, List<String>> groups = new TreeMap<>();
-        for (SimNode node : clusterOf(load).machines()) {
-            long distance = isRemoteNode(node.name(), load.regionOf(client))
-                    ? simulation
-                            .network()
-                            .link(hostOf(load, client), node.name())
-                            .latency()
-                            .meanNanos()
+        for (SimNode node : cluster.machines()) {
+            long distance = isRemoteNode(node.name(), region)
+                    ? simulation.network().link(host, node.name()).latency().meanNanos()
                     : -1;
             groups.computeIfAbsent(distance, any -> new ArrayList<>()).add(node.name());
         }
@@ -226,6 +233,22 @@ public final class Loads {
     /** Counts a machine that runs no load among the clients of every cluster. */
     public void addClientHost(String host) {
         otherClientHosts.add(host);
+    }
+
+    /**
+     * Adds the machine of an application's instance, linked like those of loads.
+     *
+     * @param start boots the machine and starts the instance on it
+     */
+    public Host addInstanceHost(String name, Optional<String> region, Runnable start) {
+        addClientHost(name);
+        instanceStarts.put(name, start);
+        return addLinkedHost(name, region);
+    }
+
+    /** Starts the instance of a machine on which no process runs. */
+    public void startInstance(String host) {
+        instanceStarts.get(host).run();
     }
 
     /** Hosts of the load balancers and clients of the clusters that have one of these machines. */

@@ -76,6 +76,20 @@ public final class Faults {
     }
 
     /**
+     * A machine's process is gone. The caller ends the process, and starts the next one
+     * {@link Fault#onEnd at the end}.
+     */
+    public Fault down(String host) {
+        Fault fault = new Fault(simulation, "down " + host);
+        fault.consistsOf(() -> {
+            if (fault.isInForce()) {
+                fault.ruleEnded();
+            }
+        });
+        return begun(fault);
+    }
+
+    /**
      * One actor of each of these machines takes no message.
      *
      * @param path in its actor system: {@code /user/liveness}; there has to be one of that path

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.grammar.VerbShape;
 import io.biplane.scenario.timeline.ApplicationFault;
+import io.biplane.scenario.timeline.InstanceFault;
 import io.biplane.scenario.timeline.Refusal;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts;
@@ -67,9 +68,9 @@ class VerbsTest {
     }
 
     private static List<Class<?>> verbs() {
-        // Only tests make this one.
+        // Only tests make these.
         return records(Verb.class)
-                .filter(verb -> verb != ApplicationFault.class)
+                .filter(verb -> verb != ApplicationFault.class && verb != InstanceFault.class)
                 .toList();
     }
 

@@ -1,0 +1,93 @@
+package io.biplane.runner;
+
+import io.biplane.base.random.Latency;
+import io.biplane.kernel.fault.HostFault;
+import io.biplane.kernel.sim.Host;
+import io.biplane.runner.VerbExecutor.Firing;
+import io.biplane.runner.api.StepOutcome;
+import io.biplane.scenario.timeline.InstanceFault;
+import io.biplane.testbed.fault.Fault;
+import io.biplane.testbed.fault.Faults;
+import io.biplane.testbed.fault.Impairment;
+import io.biplane.testbed.fault.Noise;
+
+import org.jspecify.annotations.NullMarked;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Faults of the machines of an application's instances. {@link LastingFaults} ends them. */
+@NullMarked
+final class InstanceVerbs {
+    private final Faults faults;
+    private final LastingFaults lasting;
+    private final World world;
+
+    /** By machine, the faults that keep its instance down, the oldest first. */
+    private final Map<String, List<Fault>> outages = new TreeMap<>();
+
+    InstanceVerbs(Faults faults, LastingFaults lasting, World world) {
+        this.faults = faults;
+        this.lasting = lasting;
+        this.world = world;
+    }
+
+    void begin(InstanceFault verb, Firing firing) {
+        Host host = world.simulation().host(verb.host());
+        Faults own = faults.of(firing.step().id());
+        List<String> hosts = List.of(verb.host());
+        boolean findsNothing = switch (verb.kind()) {
+            case KILL, PAUSE -> !host.isRunning();
+            case POWER_OFF -> !host.isPowered();
+            case RESTART, ISOLATE, SLOW_NETWORK, CLOCK_JUMP, CLOCK_SKEW -> false;
+        };
+        if (findsNothing) {
+            firing.missed(StepOutcome.Ending.NO_EFFECT, "the instance was down");
+            firing.progress().complete();
+            return;
+        }
+        Fault fault = switch (verb.kind()) {
+            case KILL, RESTART -> takeDown(host, host::kill);
+            case POWER_OFF -> takeDown(host, host::powerOff);
+            case PAUSE -> own.begin(new HostFault.Pause(), hosts);
+            case ISOLATE -> own.isolate(hosts);
+            case SLOW_NETWORK ->
+                own.slowNetwork(
+                        hosts,
+                        others(host),
+                        new Impairment(Latency.fixed((long) verb.amount()), 0, 0, 0, Noise.NONE));
+            case CLOCK_JUMP -> own.begin(new HostFault.ClockOffset((long) verb.amount()), hosts);
+            case CLOCK_SKEW -> own.begin(new HostFault.ClockDrift(verb.amount()), hosts);
+        };
+        lasting.began(firing, fault);
+        if (verb.kind() == InstanceFault.Kind.RESTART) {
+            fault.end();
+        }
+    }
+
+    private List<String> others(Host host) {
+        return world.simulation().hosts().stream()
+                .filter(other -> other != host)
+                .map(Host::name)
+                .toList();
+    }
+
+    /** Of several such faults, the end of the latest starts the instance and ends the others. */
+    private Fault takeDown(Host host, Runnable end) {
+        end.run();
+        // A pause ends with its process.
+        host.resume();
+        long generation = host.generation();
+        List<Fault> all = outages.computeIfAbsent(host.name(), _ -> new ArrayList<>());
+        all.add(faults.down(host.name()));
+        return all.getLast().onEnd(() -> {
+            if (host.generation() == generation) {
+                outages.remove(host.name());
+                all.forEach(Fault::end);
+                world.loads().startInstance(host.name());
+            }
+        });
+    }
+}
