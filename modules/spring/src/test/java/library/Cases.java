@@ -1,6 +1,7 @@
 package library;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.clearInvocations;
 import static org.mockito.Mockito.doThrow;
 import static org.mockito.Mockito.times;
@@ -8,10 +9,13 @@ import static org.mockito.Mockito.verify;
 
 import io.biplane.junit.BiplaneTest;
 import io.biplane.junit.Nodes;
+import io.biplane.junit.sim.Apps;
 import io.biplane.junit.sim.Chaos;
 import io.biplane.junit.sim.Expect;
+import io.biplane.junit.sim.InstanceDownException;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
+import io.biplane.spring.SpringApp;
 
 import library.Library.Bell;
 import library.Library.Books;
@@ -32,6 +36,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
@@ -125,13 +130,42 @@ public final class Cases {
             void chaos(@Value("${library.port}") int port) throws SQLException {
                 try (Connection pooled = pool.getConnection();
                         Connection own = DriverManager.getConnection(
-                                "jdbc:postgresql://127.0.0.1:" + port + "/other?socketTimeout=9")) {
+                                "jdbc:postgresql://127.0.0.1:" + port
+                                        + "/other?socketTimeout=9&options=-c%20statement_timeout=6s")) {
                     assertThat(pooled.getNetworkTimeout()).isEqualTo(7_000);
                     assertThat(own.getNetworkTimeout()).isEqualTo(9_000);
+                    assertThat(statementTimeout(pooled)).isEqualTo("8000");
+                    assertThat(statementTimeout(own)).isEqualTo("6000");
                     pooled.createStatement().execute("CREATE TABLE t (k INT PRIMARY KEY)");
                     own.createStatement().execute("SELECT * FROM t");
                 }
             }
+        }
+    }
+
+    private static String statementTimeout(Connection connection) {
+        return new JdbcTemplate(new SingleConnectionDataSource(connection, true))
+                .queryForObject("SHOW statement_timeout", String.class);
+    }
+
+    @Nodes(1)
+    public static class TwoInstances {
+        @SpringBootTest(properties = {"spring.liquibase.enabled=false", "library.branch=none"})
+        static class WithoutMigrations {}
+
+        @BiplaneTest(seeds = 1)
+        void one_dies_after_its_commit(Apps apps, Chaos chaos, Sql sql) throws Exception {
+            var a = apps.start("a", SpringApp.of(Library.class));
+            var b = apps.start("b", SpringApp.of(WithoutMigrations.class, "library.branch=b"));
+            assertThat(b.get().getEnvironment().getProperty("library.branch")).isEqualTo("b");
+
+            chaos.afterCommit("books").kill(a);
+            b.run(context -> context.getBean(Books.class).add("Emma"));
+            assertThatThrownBy(
+                            () -> a.run(context -> context.getBean(Books.class).add("Ulysses")))
+                    .isInstanceOf(InstanceDownException.class);
+            b.run(context -> context.getBean(Books.class).add("Persuasion"));
+            assertThat(sql.query("SELECT count(*) FROM books")).containsExactly(List.of(3L));
         }
     }
 

@@ -97,6 +97,13 @@ class SpringTest {
     }
 
     @Test
+    void each_instance_has_a_context_and_a_dead_one_is_not_closed() {
+        assertPasses(Cases.TwoInstances.class, 1);
+        assertThat(Library.EVENTS)
+                .containsOnly("started on a-factory", "started on b-factory", "closed on b-close");
+    }
+
+    @Test
     void a_slice_uses_the_simulated_cluster() {
         assertPasses(Cases.Slice.class, 1);
     }
