@@ -10,10 +10,11 @@ clusters:
     storage: heap
     virtual_clusters:
       main: { ranges: 2, settings: { server.shutdown.transactions.timeout: 100ms } }
-    settings: { kv.replica_circuit_breaker.slow_replication_threshold: 1s }
+    settings: { kv.replica_circuit_breaker.slow_replication_threshold: 1500ms }
 
+# The load is closed: these transactions deadlock often, and an open one would never work off the backlog of a fault.
 load:
-  lists: { virtual_cluster: main, workload: append, clients: 8, rate: 40/s, lists: 6, think: 5ms ± 5ms, timeout: 8s }
+  lists: { virtual_cluster: main, workload: append, model: closed, clients: 6, rate: 30/s, lists: 6, think: 5ms ± 5ms, timeout: 8s }
 
 timeline:
   - { at: 1s..9s, id: leaves, stop: any_node, for: 1s..3s }

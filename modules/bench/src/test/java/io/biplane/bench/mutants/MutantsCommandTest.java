@@ -65,7 +65,7 @@ class MutantsCommandTest {
         assertThat(Files.readString(folder.resolve("findings.tsv")))
                 .contains(
                         "raft-vote-before-write\tdense\t60",
-                        "txn-gets-are-not-checked\ttransactions\t60");
+                        "txn-gets-are-not-checked\twrite-skew\t60");
         assertThat(Files.readString(folder.resolve("table.md")))
                 .contains("| `txn-gets-are-not-checked` | ");
     }
