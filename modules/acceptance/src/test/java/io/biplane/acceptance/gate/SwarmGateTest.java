@@ -13,14 +13,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The swarm gate of this project's own build. Every kind of fault takes effect, every step fires,
@@ -31,6 +34,10 @@ import java.util.TreeMap;
 class SwarmGateTest {
     private static final String FILES = "../bench/src/main/resources/";
     private static final String SCENARIOS = "../../scenarios/";
+    private static final String DENSE = FILES + "dense.yaml";
+    private static final String MIXED = FILES + "mixed.yaml";
+    private static final String RECORDS = FILES + "records.yaml";
+    private static final List<String> GATED = List.of(DENSE, MIXED, RECORDS);
 
     @TempDir
     private Path folder;
@@ -43,9 +50,9 @@ class SwarmGateTest {
     void the_scenarios_that_look_for_bugs_find_none() {
         String printed = gate(
                 SCENARIOS + "faults/standard.yaml",
-                FILES + "dense.yaml",
-                FILES + "mixed.yaml",
-                FILES + "records.yaml",
+                DENSE,
+                MIXED,
+                RECORDS,
                 "--seeds=1..7",
                 "--floor=snapshot_sent=1",
                 "--floor=log.cut_early=1",
@@ -70,6 +77,23 @@ class SwarmGateTest {
                 "--floor=range_split=1");
 
         assertThat(printed).contains("HELD  9 of 9 runs");
+    }
+
+    /** A file that fails by itself finds no mutant, and a change of the product may make it so. */
+    @Test
+    void no_file_for_mutants_is_broken_by_its_first_seed_without_one() throws IOException {
+        List<String> arguments = new ArrayList<>(List.of("--seeds=1"));
+        for (String floor : List.of("runs", "faults", "sometimes", "served", "canary")) {
+            arguments.add("--floor=" + floor + "=0");
+        }
+        try (Stream<Path> files = Files.list(Path.of(FILES))) {
+            files.map(Path::toString)
+                    .filter(file -> file.endsWith(".yaml") && !GATED.contains(file))
+                    .sorted()
+                    .forEach(arguments::add);
+        }
+
+        assertThat(gate(arguments.toArray(String[]::new))).doesNotContain("BROKEN");
     }
 
     /** Runs in this process, whose simulator is compiled already. Returns the output. */

@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Swarms of the files that look for bugs find none while none is planted. These are too long for
@@ -57,23 +56,6 @@ class LongSwarmsTest {
                         "--floor=drained=100",
                         "--floor=replicas_changed=100"))
                 .contains("HELD  800 of 800 runs");
-    }
-
-    /** A file that fails by itself finds no bug, and a mend of the product may make it so. */
-    @Test
-    @Tag("slow")
-    void no_file_for_planted_bugs_is_broken_by_its_first_seed_without_one() throws Exception {
-        List<String> arguments = new ArrayList<>(List.of("--seeds=1"));
-        for (String floor : List.of("runs", "faults", "sometimes", "served", "canary")) {
-            arguments.add("--floor=" + floor + "=0");
-        }
-        try (Stream<Path> files = Files.list(Path.of(FILES))) {
-            files.map(Path::toString)
-                    .filter(file -> file.endsWith(".yaml"))
-                    .sorted()
-                    .forEach(arguments::add);
-        }
-        assertThat(gate(arguments.toArray(String[]::new))).doesNotContain("BROKEN");
     }
 
     /** What a swarm printed that has ended with 0. */
