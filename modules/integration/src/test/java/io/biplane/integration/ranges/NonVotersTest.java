@@ -1,5 +1,8 @@
 package io.biplane.integration.ranges;
 
+import io.biplane.kv.api.ReplicaDescriptor;
+import io.biplane.base.id.NodeId;
+import io.biplane.kvserver.liveness.Membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.random.Latency;
@@ -135,6 +138,32 @@ class NonVotersTest {
         assertThat(leastNanos("n8", "SELECT k FROM t WHERE k = 1"))
                 .isGreaterThan(2 * ONE_WAY_NANOS);
         assertThat(leastNanos("n1", "UPSERT INTO t VALUES (2)")).isLessThan(ONE_WAY_NANOS);
+    }
+
+    @Test
+    void when_aNonVotersNodeLeaves_then_itIsReplaced_andAnotherCanBePromotedByHand() {
+        test.rows("main", "CREATE TABLE t (k INT8 PRIMARY KEY)");
+        test.rows("main", "ALTER TABLE t CONFIGURE ZONE USING num_replicas = 5, num_voters = 3");
+        awaitPlacement();
+        NodeId leaving = firstNonVoter();
+        test.cluster.setMembership(leaving, Membership.DECOMMISSIONING, _ -> {});
+        test.runUntil(() -> !range().isOn(leaving) && isPlaced(), 20);
+        assertThat(range().replicas()).hasSize(5);
+
+        NodeId promoted = firstNonVoter();
+        String relocate = "ALTER RANGE " + range().id().value() + " RELOCATE ";
+        assertThat(test.error("main", relocate + "LEASE TO " + promoted.value())).contains("only a non-voting replica");
+        NodeId holder = test.cluster.leaseholder(range().id()).orElseThrow();
+        test.rows("main", relocate + "FROM " + holder.value() + " TO " + promoted.value());
+        test.runUntil(() -> range().hasVoterOn(promoted) && range().hasNonVoterOn(holder), 1);
+    }
+
+    private RangeDescriptor range() {
+        return test.cluster.ranges(test.cluster.storedTables().named("main", "t").orElseThrow().span()).getFirst();
+    }
+
+    private NodeId firstNonVoter() {
+        return range().replicas().stream().filter(ReplicaDescriptor::isNonVoter).findFirst().orElseThrow().node();
     }
 
     /** The latency of a statement once the node's caches are warm. */
