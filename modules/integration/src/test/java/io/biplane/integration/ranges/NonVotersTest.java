@@ -1,13 +1,13 @@
 package io.biplane.integration.ranges;
 
-import io.biplane.kv.api.ReplicaDescriptor;
-import io.biplane.base.id.NodeId;
-import io.biplane.kvserver.liveness.Membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.base.id.NodeId;
 import io.biplane.base.random.Latency;
 import io.biplane.integration.fixture.TestCluster;
 import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.api.ReplicaDescriptor;
+import io.biplane.kvserver.liveness.Membership;
 import io.biplane.sql.session.ResultColumn;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.testbed.cluster.ClusterConfig;
@@ -152,18 +152,29 @@ class NonVotersTest {
 
         NodeId promoted = firstNonVoter();
         String relocate = "ALTER RANGE " + range().id().value() + " RELOCATE ";
-        assertThat(test.error("main", relocate + "LEASE TO " + promoted.value())).contains("only a non-voting replica");
+        assertThat(test.error("main", relocate + "LEASE TO " + promoted.value()))
+                .contains("only a non-voting replica");
         NodeId holder = test.cluster.leaseholder(range().id()).orElseThrow();
         test.rows("main", relocate + "FROM " + holder.value() + " TO " + promoted.value());
         test.runUntil(() -> range().hasVoterOn(promoted) && range().hasNonVoterOn(holder), 1);
     }
 
     private RangeDescriptor range() {
-        return test.cluster.ranges(test.cluster.storedTables().named("main", "t").orElseThrow().span()).getFirst();
+        return test.cluster
+                .ranges(test.cluster
+                        .storedTables()
+                        .named("main", "t")
+                        .orElseThrow()
+                        .span())
+                .getFirst();
     }
 
     private NodeId firstNonVoter() {
-        return range().replicas().stream().filter(ReplicaDescriptor::isNonVoter).findFirst().orElseThrow().node();
+        return range().replicas().stream()
+                .filter(ReplicaDescriptor::isNonVoter)
+                .findFirst()
+                .orElseThrow()
+                .node();
     }
 
     /** The latency of a statement once the node's caches are warm. */
