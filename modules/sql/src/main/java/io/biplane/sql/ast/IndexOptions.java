@@ -5,12 +5,18 @@ import org.jspecify.annotations.NullMarked;
 /**
  * What sets an index apart from a plain one.
  *
- * @param bucketCount 0, or the shards of a hash-sharded index, whose first column is the shard
+ * @param bucketCount 0, or the shards of a hash-sharded index, whose shard precedes the declared
+ *     columns
  * @param isHidden NOT VISIBLE: writes maintain it, and queries do not choose it
  * @param isExplicit whether CREATE UNIQUE INDEX made it, so that it is dropped without CASCADE
  */
 @NullMarked
-public record IndexOptions(int bucketCount, Method method, boolean isHidden, boolean isExplicit) {
+public record IndexOptions(
+        int bucketCount,
+        Method method,
+        boolean isHidden,
+        boolean isExplicit,
+        Partitioning partitioning) {
     public static final IndexOptions PLAIN = new IndexOptions(0, Method.FORWARD, false);
 
     /** Stored by position. Only a forward index has entries. */
@@ -21,12 +27,30 @@ public record IndexOptions(int bucketCount, Method method, boolean isHidden, boo
         TRIGRAM
     }
 
+    /** Whether the first key column is a row's region. Stored by position. */
+    public enum Partitioning {
+        NONE,
+        /** The definition leaves that column out, so a unique value may be in any partition. */
+        IMPLICIT,
+        /** The definition begins with it. */
+        DECLARED
+    }
+
     public IndexOptions(int bucketCount, Method method, boolean isHidden) {
-        this(bucketCount, method, isHidden, false);
+        this(bucketCount, method, isHidden, false, Partitioning.NONE);
+    }
+
+    public IndexOptions with(Partitioning how) {
+        return new IndexOptions(bucketCount, method, isHidden, isExplicit, how);
+    }
+
+    /** The key columns before the declared ones: the implicit region, then the shard. */
+    public int implicitCount() {
+        return (partitioning == Partitioning.IMPLICIT ? 1 : 0) + (bucketCount > 0 ? 1 : 0);
     }
 
     public IndexOptions explicit() {
-        return new IndexOptions(bucketCount, method, isHidden, true);
+        return new IndexOptions(bucketCount, method, isHidden, true, partitioning);
     }
 
     public static IndexOptions sharded(int bucketCount) {
@@ -38,6 +62,6 @@ public record IndexOptions(int bucketCount, Method method, boolean isHidden, boo
     }
 
     public IndexOptions withHidden(boolean isNow) {
-        return new IndexOptions(bucketCount, method, isNow, isExplicit);
+        return new IndexOptions(bucketCount, method, isNow, isExplicit, partitioning);
     }
 }

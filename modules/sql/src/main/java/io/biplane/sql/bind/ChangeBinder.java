@@ -67,7 +67,9 @@ final class ChangeBinder {
                 && (action == ConflictAction.OVERWRITE
                         || table.indexes().stream().noneMatch(IndexDescriptor::isUnique));
         List<Integer> updated = action == ConflictAction.OVERWRITE
-                ? given.stream().filter(ordinal -> !table.isKeyColumn(ordinal)).toList()
+                ? given.stream()
+                        .filter(ordinal -> !table.declaredKey().contains(ordinal))
+                        .toList()
                 : update.map(one -> one.assigned().ordinals()).orElse(List.of());
         return new BoundStatement.Insert(
                 table,

@@ -1,9 +1,12 @@
 package io.biplane.sql.catalog;
 
 import io.biplane.sql.ast.IndexOptions;
+import io.biplane.sql.ast.IndexOptions.Partitioning;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.IntUnaryOperator;
 
 /**
@@ -53,13 +56,32 @@ public record IndexDescriptor(
         return columns.stream().map(Column::ordinal).toList();
     }
 
-    /** The key columns that its definition names: all but the shard, which follows from them. */
+    /** The key columns that its definition names: all but the implicit region and the shard. */
     public List<Column> declared() {
-        return columns.subList(options.bucketCount() > 0 ? 1 : 0, columns.size());
+        return columns.subList(options.implicitCount(), columns.size());
     }
 
     public List<Integer> declaredOrdinals() {
         return declared().stream().map(Column::ordinal).toList();
+    }
+
+    /**
+     * The same with a partition per value of the column at {@code region}, or without partitions.
+     */
+    public IndexDescriptor partitionedBy(OptionalInt region) {
+        List<Column> key = new ArrayList<>(columns);
+        if (options.partitioning() == Partitioning.IMPLICIT) {
+            key.removeFirst();
+        }
+        Partitioning how = Partitioning.NONE;
+        if (region.isPresent() && key.getFirst().ordinal() == region.getAsInt()) {
+            how = Partitioning.DECLARED;
+        } else if (region.isPresent()) {
+            how = Partitioning.IMPLICIT;
+            key.addFirst(new Column(region.getAsInt(), false));
+        }
+        return new IndexDescriptor(
+                id, name, key, stored, isUnique, predicateSql, state, options.with(how));
     }
 
     public IndexDescriptor withId(long newId) {

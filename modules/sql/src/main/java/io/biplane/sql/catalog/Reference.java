@@ -5,6 +5,7 @@ import org.jspecify.annotations.NullMarked;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * A foreign key with its two tables, which may be the same.
@@ -66,15 +67,23 @@ public record Reference(TableDescriptor child, Constraint.ForeignKey key, TableD
 
     /** Whether the referenced columns are the parent's primary key. */
     public boolean isToPrimaryKey() {
-        return parent.isKeyedBy(parentOrdinals().stream().sorted().toList());
+        return isTo(parent.primaryIndex());
+    }
+
+    /** A key may also name the region that is implicit in the index. */
+    private boolean isTo(IndexDescriptor index) {
+        List<Integer> sorted = parentOrdinals().stream().sorted().toList();
+        OptionalInt region = parent.regionOrdinal();
+        return index.isUniqueOver(sorted)
+                || (region.isPresent()
+                        && index.isUniqueOver(sorted.stream()
+                                .filter(ordinal -> ordinal != region.getAsInt())
+                                .toList()));
     }
 
     /** The first secondary index that keeps the referenced columns unique. */
     public Optional<IndexDescriptor> uniqueIndex() {
-        List<Integer> sorted = parentOrdinals().stream().sorted().toList();
-        return parent.indexes().stream()
-                .filter(index -> index.isReadable() && index.isUniqueOver(sorted))
-                .findFirst();
+        return parent.indexes().stream().filter(this::isTo).findFirst();
     }
 
     /** The name of the parent's constraint that the key relies on. */

@@ -2,6 +2,8 @@ package io.biplane.sql.catalog;
 
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
+import io.biplane.sql.ast.IndexOptions;
+import io.biplane.sql.ast.IndexOptions.Partitioning;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.KeyEncoding;
@@ -9,6 +11,8 @@ import io.biplane.sql.types.KeyReader;
 import io.biplane.sql.types.KeyWriter;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
+import io.biplane.sql.types.enums.EnumType;
+import io.biplane.sql.types.enums.EnumValue;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,7 +37,9 @@ public final class StoredIndex {
     private final String name;
     private final Key prefix;
     private final int[] keyOrdinals;
-    private final int bucketCount;
+    private final IndexOptions options;
+    private final List<Partition> partitions;
+    private final boolean isUniqueAcrossRegions;
     private final boolean[] isDescending;
     /** The primary key's columns, appended to a unique index's key with a NULL in it. */
     private final int[] suffix;
@@ -52,13 +58,14 @@ public final class StoredIndex {
             String name,
             Key prefix,
             List<IndexDescriptor.Column> key,
-            int bucketCount,
+            IndexOptions options,
+            boolean isUnique,
             List<Integer> stored,
             int[] suffix) {
         this.table = table;
         this.name = name;
         this.prefix = prefix;
-        this.bucketCount = bucketCount;
+        this.options = options;
         int width = table.columns().size();
         this.isHeld = new boolean[width];
         this.keyOrdinals = new int[key.size()];
@@ -83,6 +90,23 @@ public final class StoredIndex {
                 .sorted(Comparator.comparingLong(ordinal -> columnIds[ordinal]))
                 .mapToInt(Integer::intValue)
                 .toArray();
+        this.partitions = options.partitioning() == Partitioning.NONE
+                ? List.of()
+                : EnumType.within(kinds[keyOrdinals[0]]).orElseThrow().values().stream()
+                        .map(this::partition)
+                        .sorted(Comparator.comparing(Partition::prefix))
+                        .toList();
+        this.isUniqueAcrossRegions = isUnique
+                && options.partitioning() == Partitioning.IMPLICIT
+                && Arrays.stream(keyOrdinals)
+                        .skip(1)
+                        .noneMatch(ordinal -> ordinal == keyOrdinals[0]);
+    }
+
+    private Partition partition(EnumValue region) {
+        KeyWriter writer = new KeyWriter(prefix);
+        append(writer, 0, region);
+        return new Partition(region, writer.toKey());
     }
 
     static StoredIndex primary(Key tenantPrefix, TableDescriptor table) {
@@ -95,7 +119,8 @@ public final class StoredIndex {
                 table.primaryKeyName(),
                 KeyEncoding.indexPrefix(tenantPrefix, table.id(), table.primaryIndexId()),
                 table.keyColumns(),
-                table.keyLayout().bucketCount(),
+                table.keyLayout().options(),
+                true,
                 all,
                 new int[0]);
         // A delete-only column is read, so that its index entries can be found, and not written.
@@ -124,7 +149,8 @@ public final class StoredIndex {
                 index.name(),
                 KeyEncoding.indexPrefix(tenantPrefix, table.id(), index.id()),
                 key,
-                index.options().bucketCount(),
+                index.options(),
+                index.isUnique(),
                 stored,
                 suffix);
     }
@@ -156,16 +182,55 @@ public final class StoredIndex {
         return keyOrdinals.length;
     }
 
-    /**
-     * 0, or how many values the first key column has: the shard, which follows from the next ones.
-     */
+    /** 0, or how many values the shard has, which follows from the key columns after it. */
     public int bucketCount() {
-        return bucketCount;
+        return options.bucketCount();
     }
 
-    /** The first key column that is not the shard. */
+    /** The first key column that the definition names. */
     public int firstDeclared() {
-        return bucketCount > 0 ? 1 : 0;
+        return options.implicitCount();
+    }
+
+    /** The first key column after the region. It is the shard, if there is one. */
+    public int firstInPartition() {
+        return partitions.isEmpty() ? 0 : 1;
+    }
+
+    /** The first key column after the region and the shard, whose values can all be tried. */
+    public int firstSearched() {
+        return firstInPartition() + (bucketCount() > 0 ? 1 : 0);
+    }
+
+    /** In key order; none unless the first key column is a row's region. */
+    public List<Partition> partitions() {
+        return partitions;
+    }
+
+    /** Whether it is unique by columns other than the region, so one value has a key per region. */
+    public boolean isUniqueAcrossRegions() {
+        return isUniqueAcrossRegions;
+    }
+
+    /** The partition that has {@code key}. */
+    public Partition partitionOf(Key key) {
+        return partitions.stream()
+                .filter(one -> key.startsWith(one.prefix()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The key that the entry at {@code key} would have in another partition. */
+    public Key keyIn(Partition partition, Key key) {
+        return partition
+                .prefix()
+                .append(Arrays.copyOfRange(
+                        key.bytes(), partitionOf(key).prefix().length(), key.length()));
+    }
+
+    /** Whether a key column is NULL, so that the entry clashes with no other. */
+    public boolean hasNullKey(Object[] row) {
+        return Arrays.stream(keyOrdinals).anyMatch(ordinal -> row[ordinal] == Null.NULL);
     }
 
     /** Ordinal of key column {@code index}. */

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  * @param databaseId of its database; for a system table, of the database that its rows describe
  * @param keyOrdinals positions in {@code columns} of the primary key's columns, in key order, at
  *     least one
- * @param keyLayout their directions, and whether the first is a shard
+ * @param keyLayout their directions, and whether they begin with a region or a shard
  * @param indexes beside the primary one
  * @param nextIndexId above the ids of all indexes there are and were
  * @param acl its owner and grants. An encoded plan leaves them out.
@@ -221,14 +221,23 @@ public record TableDescriptor(
                 .toList();
     }
 
-    /** The primary key without its shard, which follows from the other columns. */
+    /** The primary key without its implicit region and its shard. */
     public List<Integer> declaredKey() {
-        return keyOrdinals.subList(keyLayout.bucketCount() > 0 ? 1 : 0, keyOrdinals.size());
+        return keyOrdinals.subList(keyLayout.options().implicitCount(), keyOrdinals.size());
+    }
+
+    /** The position of the column that partitions a table that is regional by row. */
+    public OptionalInt regionOrdinal() {
+        return keyLayout.partitioning() == IndexOptions.Partitioning.NONE
+                ? OptionalInt.empty()
+                : OptionalInt.of(keyOrdinals.getFirst());
     }
 
     /** False if its key is a hidden row id. */
     public boolean hasPrimaryKey() {
-        return keyOrdinals.size() > 1 || !isRowId(keyOrdinals.getFirst());
+        return keyLayout.bucketCount() > 0
+                || declaredKey().size() > 1
+                || !isRowId(keyOrdinals.getLast());
     }
 
     /** Whether the column is the one that an object without a primary key gets. */
@@ -253,7 +262,7 @@ public record TableDescriptor(
                 true,
                 Optional.empty(),
                 ElementState.PUBLIC,
-                IndexOptions.sharded(keyLayout.bucketCount()));
+                keyLayout.options());
     }
 
     /**
@@ -368,12 +377,10 @@ public record TableDescriptor(
             return this;
         }
 
-        /**
-         * The primary key's columns and directions; {@code bucketCount} as in {@link KeyLayout}.
-         */
-        public Builder key(List<IndexDescriptor.Column> key, int bucketCount) {
+        /** The primary key's columns and directions, with its shards and partitions. */
+        public Builder key(List<IndexDescriptor.Column> key, IndexOptions options) {
             keyOrdinals = key.stream().map(IndexDescriptor.Column::ordinal).toList();
-            keyLayout = KeyLayout.of(key, bucketCount);
+            keyLayout = KeyLayout.of(key, options);
             return this;
         }
 

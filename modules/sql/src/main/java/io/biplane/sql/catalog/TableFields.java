@@ -4,6 +4,7 @@ import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.codec.CorruptDataException;
 import io.biplane.sql.ast.IndexOptions;
+import io.biplane.sql.ast.IndexOptions.Partitioning;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.privilege.Acl;
@@ -43,7 +44,8 @@ public final class TableFields {
         PARAMETERS,
         GLOBAL,
         HOME_REGION,
-        REGION_COLUMN
+        REGION_COLUMN,
+        KEY_PARTITIONING
     }
 
     private enum OfColumn {
@@ -71,7 +73,8 @@ public final class TableFields {
         BUCKETS,
         METHOD,
         HIDDEN,
-        EXPLICIT
+        EXPLICIT,
+        PARTITIONING
     }
 
     private TableFields() {}
@@ -92,6 +95,10 @@ public final class TableFields {
                         table.keyLayout().bucketCount() > 0,
                         OfTable.KEY_BUCKETS,
                         to -> to.varint(table.keyLayout().bucketCount()))
+                .putIf(
+                        table.regionOrdinal().isPresent(),
+                        OfTable.KEY_PARTITIONING,
+                        to -> to.constant(table.keyLayout().partitioning()))
                 .putIf(
                         table.primaryIndexId() != KeyEncoding.PRIMARY_INDEX_ID,
                         OfTable.PRIMARY_INDEX_ID,
@@ -141,8 +148,10 @@ public final class TableFields {
                 key.stream().map(IndexDescriptor.Column::ordinal).toList(),
                 KeyLayout.of(
                         key,
-                        fields.optional(OfTable.KEY_BUCKETS, ByteReader::varint32)
-                                .orElse(0)),
+                        IndexOptions.sharded(
+                                        fields.optional(OfTable.KEY_BUCKETS, ByteReader::varint32)
+                                                .orElse(0))
+                                .with(partitioning(fields, OfTable.KEY_PARTITIONING))),
                 fields.optional(OfTable.INDEXES, in -> in.<IndexDescriptor>list(() -> index(in)))
                         .orElse(List.of()),
                 fields.required(OfTable.NEXT_INDEX_ID).varint(),
@@ -256,7 +265,11 @@ public final class TableFields {
                         OfIndex.METHOD,
                         to -> to.constant(options.method()))
                 .flag(OfIndex.HIDDEN, options.isHidden())
-                .flag(OfIndex.EXPLICIT, options.isExplicit());
+                .flag(OfIndex.EXPLICIT, options.isExplicit())
+                .putIf(
+                        options.partitioning() != Partitioning.NONE,
+                        OfIndex.PARTITIONING,
+                        to -> to.constant(options.partitioning()));
         put(fields, OfIndex.PREDICATE, index.predicateSql());
         fields.write(out);
     }
@@ -279,7 +292,13 @@ public final class TableFields {
                                         in -> in.constant(IndexOptions.Method.values()))
                                 .orElse(IndexOptions.Method.FORWARD),
                         fields.has(OfIndex.HIDDEN),
-                        fields.has(OfIndex.EXPLICIT)));
+                        fields.has(OfIndex.EXPLICIT),
+                        partitioning(fields, OfIndex.PARTITIONING)));
+    }
+
+    private static <T extends Enum<T>> Partitioning partitioning(TaggedFields<T> fields, T tag) {
+        return fields.optional(tag, in -> in.constant(Partitioning.values()))
+                .orElse(Partitioning.NONE);
     }
 
     private static void writeKey(ByteWriter out, List<IndexDescriptor.Column> key) {

@@ -81,7 +81,8 @@ public final class Backfill {
 
     /** Buffers the writes for rows that {@code transaction} has read; fails with 23502 or 23505. */
     public Promise<Unit> write(List<ScanPage.Pair> pairs, KvTransaction transaction) {
-        IndexWriter indexes = new IndexWriter(stored, partial, eval, row -> {});
+        UniquenessChecks checks = new UniquenessChecks(derived, eval, _ -> {});
+        IndexWriter indexes = new IndexWriter(stored, partial, checks, eval, row -> {});
         for (ScanPage.Pair pair : pairs) {
             Key key = pair.key();
             Object[] old = stored.row(key, pair.value());
@@ -95,7 +96,7 @@ public final class Backfill {
             }
             indexes.backfill(isChanged ? Optional.of(old) : Optional.empty(), row);
         }
-        return indexes.write(transaction);
+        return indexes.write(transaction).andThen(() -> checks.run(transaction));
     }
 
     /** No statement can name a write-only column, so NULL means that it was not filled. */

@@ -22,6 +22,8 @@ record ChangeRun(
         ChangedRows changed) {
     static ChangeRun of(PhysicalPlan.Change change, KvTransaction writes, ExecContext context) {
         writes.guard(change.table().guardKey(), change.table().descriptor().version());
+        guardRegions(change.target(), context);
+        change.rules().targets().forEach(target -> guardRegions(target, context));
         ForeignKeyRun foreignKeys = new ForeignKeyRun(change, context);
         return new ChangeRun(
                 context,
@@ -30,6 +32,13 @@ record ChangeRun(
                 new TableWriter(
                         change.target(), change.rules().checks(), foreignKeys, writes, context),
                 new ChangedRows(change.returning(), context));
+    }
+
+    /** Its checks cover the regions that it knows, so none may be added or dropped meanwhile. */
+    private static void guardRegions(PhysicalPlan.Target target, ExecContext context) {
+        if (target.table().descriptor().regionOrdinal().isPresent()) {
+            context.transaction().guardAtomically(target.table().guardKey());
+        }
     }
 
     /** Whether it is the only change of its statement. */

@@ -68,12 +68,11 @@ public final class ConstraintValidator {
         TreeMap<Key, Object[]> required = new TreeMap<>();
         rows.forEach(
                 row -> parents.requiredBy(row).ifPresent(key -> required.putIfAbsent(key, row)));
-        List<Object[]> children = List.copyOf(required.values());
-        return transaction.get(List.copyOf(required.keySet())).map(values -> {
-            for (int i = 0; i < values.size(); i++) {
-                if (values.get(i).isEmpty()) {
-                    throw Violations.missingParent(reference, children.get(i)).toException();
-                }
+        return parents.values().find(required.keySet(), transaction::get).map(found -> {
+            found.keySet().forEach(required::remove);
+            if (!required.isEmpty()) {
+                throw Violations.missingParent(reference, required.firstEntry().getValue())
+                        .toException();
             }
             return Unit.UNIT;
         });

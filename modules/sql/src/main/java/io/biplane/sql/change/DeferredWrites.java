@@ -79,6 +79,11 @@ final class DeferredWrites implements KvTransaction {
     }
 
     @Override
+    public void holdAbsent(List<Key> keys) {
+        inner.holdAbsent(keys.stream().filter(key -> !buffers(key)).toList());
+    }
+
+    @Override
     public void guard(Key key, long version) {
         inner.guard(key, version);
     }

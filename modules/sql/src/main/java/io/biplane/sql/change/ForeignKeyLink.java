@@ -137,7 +137,10 @@ final class ForeignKeyLink {
                     keys.add(table.key(entry));
                 })
                 .flatMap(done -> new LockedRows(
-                                table, table.primary(), RowLock.FOR_UPDATE, transaction)
+                                table,
+                                UniqueValues.exact(table.primary()),
+                                RowLock.FOR_UPDATE,
+                                transaction)
                         .get(keys))
                 .flatMap(rows -> {
                     for (Object[] row : rows.values()) {
@@ -171,14 +174,18 @@ final class ForeignKeyLink {
         if (forbidden.isEmpty()) {
             return Promise.done();
         }
-        List<Key> values = List.copyOf(forbidden.keySet());
+        UniqueValues values = parents.values();
         // The write buffer answers this: the statement has written all of these keys.
-        return transaction.get(values).flatMap(now -> {
-            for (int i = 0; i < values.size(); i++) {
+        List<Key> written = forbidden.keySet().stream()
+                .flatMap(value -> values.lookup(value).keys())
+                .filter(key -> !values.isAnywhere() || transaction.buffersValueIn(Span.of(key)))
+                .toList();
+        return transaction.get(written).flatMap(now -> {
+            for (int i = 0; i < written.size(); i++) {
                 // Another row has taken the value over, which only RESTRICT does not accept.
                 if (now.get(i).isPresent()) {
                     forbidden.computeIfPresent(
-                            values.get(i),
+                            values.at(written.get(i)),
                             (value, removal) ->
                                     removal.action() == Action.RESTRICT ? removal : null);
                 }
@@ -211,7 +218,7 @@ final class ForeignKeyLink {
         if (required.isEmpty()) {
             return Promise.done();
         }
-        return new LockedRows(parent, parents.index(), FOR_SHARE, transaction)
+        return new LockedRows(parent, parents.values(), FOR_SHARE, transaction)
                 .get(List.copyOf(required.keySet()))
                 .flatMap(found -> {
                     found.keySet().forEach(required::remove);

@@ -49,24 +49,31 @@ final class IndexWriter {
     private final List<PhysicalPlan.Partial> partial;
     private final EvalContext context;
     private final Consumer<Object[]> held;
+    private final UniquenessChecks checks;
     private final TreeSet<Key> left = new TreeSet<>();
     private final List<Removal> removals = new ArrayList<>();
     private final TreeMap<Key, Entry> taken = new TreeMap<>();
 
-    IndexWriter(StoredTable table, List<PhysicalPlan.Partial> partial, ExecContext context) {
-        this(table, partial, context.eval(), context.heldRows()::add);
+    IndexWriter(
+            StoredTable table,
+            List<PhysicalPlan.Partial> partial,
+            UniquenessChecks checks,
+            ExecContext context) {
+        this(table, partial, checks, context.eval(), context.heldRows()::add);
     }
 
     /** @param held is given each row that is kept in memory */
     IndexWriter(
             StoredTable table,
             List<PhysicalPlan.Partial> partial,
+            UniquenessChecks checks,
             EvalContext context,
             Consumer<Object[]> held) {
         this.table = table;
         this.partial = partial;
         this.context = context;
         this.held = held;
+        this.checks = checks;
     }
 
     /** A row was {@code old} and is {@code row} now; absent where there is none. */
@@ -84,6 +91,11 @@ final class IndexWriter {
                 held.accept(row.or(() -> old).orElseThrow());
                 before.ifPresent(this::remove);
                 after.ifPresent(this::add);
+                after.ifPresent(entry -> checks.add(
+                        entry.index(),
+                        old.isEmpty(),
+                        before.filter(one -> one.described().isReadable()).map(Entry::row),
+                        entry.row()));
             }
         }
     }
@@ -106,7 +118,10 @@ final class IndexWriter {
         for (int i = 0; i < table.secondary().size(); i++) {
             if (described(i).state() == ElementState.WRITE_ONLY) {
                 entry(i, old).ifPresent(this::remove);
-                entry(i, Optional.of(row)).ifPresent(this::add);
+                entry(i, Optional.of(row)).ifPresent(entry -> {
+                    add(entry);
+                    checks.add(entry.index(), false, Optional.empty(), row);
+                });
             }
         }
     }

@@ -6,24 +6,25 @@ import io.biplane.base.key.Key;
 import io.biplane.sql.ast.Statement.ConflictAction;
 import io.biplane.sql.bind.BoundStatement;
 import io.biplane.sql.catalog.IndexDescriptor;
-import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.RowLock;
+import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.operator.ExecContext;
 import io.biplane.sql.operator.PlanExecutor;
 import io.biplane.sql.operator.RowBatch;
+import io.biplane.sql.operator.UniqueLookup;
 import io.biplane.sql.plan.DerivedColumns;
 import io.biplane.sql.plan.PhysicalPlan;
 import io.biplane.sql.scalar.EvalContext;
-import io.biplane.sql.types.Null;
 
 import org.jspecify.annotations.NullMarked;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,11 +37,17 @@ final class InsertRun {
     private final PhysicalPlan.Insert insert;
     private final StoredTable table;
     private final ChangeRun run;
+    private final UniquenessChecks uniqueness;
 
     InsertRun(PhysicalPlan.Insert insert, ChangeRun run) {
         this.insert = insert;
         this.table = insert.table();
         this.run = run;
+        this.uniqueness = run.writer().uniqueness();
+        if (table.descriptor().regionOrdinal().isPresent()
+                && !run.context().eval().session().checksRandomUuids()) {
+            uniqueness.trust(insert.randomUuids());
+        }
     }
 
     Promise<Unit> execute() {
@@ -84,19 +91,18 @@ final class InsertRun {
                 : insert(rows, action);
     }
 
-    private StoredIndex index(int arbiter) {
-        return arbiter == BoundStatement.Insert.PRIMARY_KEY
-                ? table.primary()
-                : table.secondary().get(arbiter);
+    private UniqueValues values(int arbiter) {
+        return uniqueness.ofNewRows(
+                arbiter == BoundStatement.Insert.PRIMARY_KEY
+                        ? table.primary()
+                        : table.secondary().get(arbiter));
     }
 
-    /** The entry by which a row would conflict with another; empty if it cannot. */
+    /** The value by which a row would conflict with another; empty if it cannot. */
     private Optional<Key> conflictKey(int arbiter, Object[] row) {
-        StoredIndex index = index(arbiter);
-        for (int i = 0; i < index.keyLength(); i++) {
-            if (row[index.keyOrdinal(i)] == Null.NULL) {
-                return Optional.empty();
-            }
+        UniqueValues values = values(arbiter);
+        if (values.index().hasNullKey(row)) {
+            return Optional.empty();
         }
         EvalContext eval = run.context().eval();
         for (PhysicalPlan.Partial partial : insert.target().partial()) {
@@ -105,45 +111,47 @@ final class InsertRun {
                 return Optional.empty();
             }
         }
-        return Optional.of(index.key(row));
+        return Optional.of(values.of(row));
     }
 
     /** Leaves out, in their order, the rows whose unique values are taken; the others must fit. */
     private Promise<Unit> insertFree(List<Object[]> rows) {
+        Map<Key, UniqueLookup> lookups = new LinkedHashMap<>();
         List<List<Key>> wanted = rows.stream()
                 .map(row -> insert.arbiters().stream()
-                        .flatMap(arbiter -> conflictKey(arbiter, row).stream())
+                        .flatMap(arbiter -> conflictKey(arbiter, row)
+                                .map(value -> lookups.computeIfAbsent(
+                                                value, values(arbiter)::lookup)
+                                        .value())
+                                .stream())
                         .toList())
                 .toList();
-        List<Key> keys = wanted.stream().flatMap(List::stream).distinct().toList();
-        if (keys.isEmpty()) {
-            return insert(rows, ConflictAction.FAIL);
-        }
-        return run.writes().get(keys).flatMap(existing -> {
-            TreeSet<Key> taken = new TreeSet<>();
-            for (int i = 0; i < keys.size(); i++) {
-                if (existing.get(i).isPresent()) {
-                    taken.add(keys.get(i));
-                }
-            }
-            List<Object[]> free = new ArrayList<>();
-            for (int i = 0; i < rows.size(); i++) {
-                if (wanted.get(i).stream().noneMatch(taken::contains)) {
-                    taken.addAll(wanted.get(i));
-                    free.add(rows.get(i));
-                }
-            }
-            return insert(free, ConflictAction.FAIL);
-        });
+        return UniqueLookup.find(List.copyOf(lookups.values()), run.writes()::get)
+                .flatMap(existing -> {
+                    uniqueness.searched(lookups.keySet(), existing.keySet());
+                    TreeSet<Key> taken = new TreeSet<>(existing.keySet());
+                    List<Object[]> free = new ArrayList<>();
+                    for (int i = 0; i < rows.size(); i++) {
+                        if (wanted.get(i).stream().noneMatch(taken::contains)) {
+                            taken.addAll(wanted.get(i));
+                            free.add(rows.get(i));
+                        }
+                    }
+                    return insert(free, ConflictAction.FAIL);
+                });
     }
 
     /** @param action for a conflict on the primary key */
     private Promise<Unit> insert(List<Object[]> proposed, ConflictAction action) {
+        // Without a use for the other row, the other regions are left to the uniqueness checks.
+        UniqueValues values = action == ConflictAction.FAIL
+                ? UniqueValues.exact(table.primary())
+                : values(BoundStatement.Insert.PRIMARY_KEY);
         TreeSet<Key> seen = new TreeSet<>();
         List<Key> keys = new ArrayList<>(proposed.size());
         List<Object[]> rows = new ArrayList<>(proposed.size());
         for (Object[] row : proposed) {
-            Key key = table.key(row);
+            Key key = values.of(row);
             if (proposed.size() == 1 || seen.add(key)) {
                 keys.add(key);
                 rows.add(row);
@@ -159,12 +167,17 @@ final class InsertRun {
             }
             return Promise.done();
         }
-        Promise<List<Optional<byte[]>>> read = action == ConflictAction.OVERWRITE
-                ? run.writes().get(keys, RowLock.FOR_UPDATE)
-                : run.writes().get(keys);
+        Promise<Map<Key, ScanPage.Pair>> read = values.find(
+                keys,
+                some -> action == ConflictAction.OVERWRITE
+                        ? run.writes().get(some, RowLock.FOR_UPDATE)
+                        : run.writes().get(some));
         return read.map(existing -> {
+            if (values.isAnywhere()) {
+                uniqueness.searched(keys, existing.keySet());
+            }
             for (int i = 0; i < keys.size(); i++) {
-                write(keys.get(i), rows.get(i), existing.get(i), action);
+                write(rows.get(i), Optional.ofNullable(existing.get(keys.get(i))), action);
             }
             return Unit.UNIT;
         });
@@ -174,6 +187,7 @@ final class InsertRun {
         return table.secondary().isEmpty()
                 && insert.rules().foreignKeys().isEmpty()
                 && run.isAlone()
+                && !values(BoundStatement.Insert.PRIMARY_KEY).isAnywhere()
                 && (action == ConflictAction.OVERWRITE
                         ? insert.isWhole()
                         : action == ConflictAction.FAIL && run.context().isImplicit());
@@ -190,8 +204,9 @@ final class InsertRun {
         run.changed().add(row);
     }
 
-    private void write(Key key, Object[] proposed, Optional<byte[]> stored, ConflictAction action) {
-        Optional<Object[]> old = stored.map(value -> table.row(key, value));
+    private void write(Object[] proposed, Optional<ScanPage.Pair> stored, ConflictAction action) {
+        Key key = stored.map(ScanPage.Pair::key).orElseGet(() -> table.key(proposed));
+        Optional<Object[]> old = stored.map(pair -> table.row(key, pair.value()));
         Object[] row = proposed;
         if (old.isPresent()) {
             if (action == ConflictAction.FAIL) {
@@ -208,8 +223,12 @@ final class InsertRun {
             for (int ordinal : insert.given()) {
                 row[ordinal] = proposed[ordinal];
             }
-            if (!insert.target().derived().isEmpty()
-                    && !insert.given().stream().allMatch(table.descriptor()::isKeyColumn)) {
+            boolean changesRegion = table.descriptor().regionOrdinal().isPresent()
+                    && !table.key(row).equals(key);
+            if (changesRegion
+                    || (!insert.target().derived().isEmpty()
+                            && !insert.given().stream()
+                                    .allMatch(table.descriptor()::isKeyColumn))) {
                 run.writer().update(old.get(), row, insert.given(), true);
                 run.changed().add(row);
                 return;
@@ -235,8 +254,9 @@ final class InsertRun {
                 last.put(keys.get(i).get(), i);
             }
         }
-        return new LockedRows(table, index(arbiter), RowLock.FOR_UPDATE, run.writes())
+        return new LockedRows(table, values(arbiter), RowLock.FOR_UPDATE, run.writes())
                 .get(List.copyOf(last.keySet()))
+                .then(existing -> uniqueness.searched(last.keySet(), existing.keySet()))
                 .flatMap(existing -> updates(rows, keys, existing, update).map(updates -> {
                     for (int i = 0; i < rows.size(); i++) {
                         Object[] source = updates.get(i);

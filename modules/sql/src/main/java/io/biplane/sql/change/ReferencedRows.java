@@ -12,22 +12,19 @@ import io.biplane.sql.types.Null;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.util.List;
 import java.util.Optional;
 
 /**
- * The parent's side of a foreign key. A referenced value is identified by the key of its entry in
- * the parent's unique index.
+ * The parent's side of a foreign key. A referenced value is identified as in {@link UniqueValues}.
  */
 @NullMarked
 final class ReferencedRows {
     private final Reference reference;
     private final StoredIndex index;
+    private final UniqueValues values;
     private final Optional<Scalar> shard;
     private final EvalContext eval;
-    /**
-     * For each declared key column of the index, its position in a child row and in a parent row.
-     */
+    /** For each referenced column, its position in a child row and in a parent row. */
     private final int[] inChild;
 
     private final int[] inParent;
@@ -44,21 +41,23 @@ final class ReferencedRows {
                                 .indexes()
                                 .indexOf(reference.uniqueIndex().orElseThrow()));
         this.shard = derived.computed().stream()
-                .filter(set -> index.bucketCount() > 0 && set.ordinal() == index.keyOrdinal(0))
+                .filter(set -> index.bucketCount() > 0
+                        && set.ordinal() == index.keyOrdinal(index.firstInPartition()))
                 .map(PhysicalPlan.Set::value)
                 .findFirst();
-        List<Integer> childOrdinals = reference.childOrdinals();
-        List<Integer> parentOrdinals = reference.parentOrdinals();
-        this.inChild = new int[parentOrdinals.size()];
-        this.inParent = new int[parentOrdinals.size()];
-        for (int i = 0; i < inChild.length; i++) {
-            inParent[i] = index.keyOrdinal(index.firstDeclared() + i);
-            inChild[i] = childOrdinals.get(parentOrdinals.indexOf(inParent[i]));
-        }
+        this.inChild =
+                reference.childOrdinals().stream().mapToInt(Integer::intValue).toArray();
+        this.inParent =
+                reference.parentOrdinals().stream().mapToInt(Integer::intValue).toArray();
+        this.values = UniqueValues.of(
+                index,
+                index.isUniqueAcrossRegions()
+                        && !reference.parentOrdinals().contains(index.keyOrdinal(0)),
+                eval);
     }
 
-    StoredIndex index() {
-        return index;
+    UniqueValues values() {
+        return values;
     }
 
     /** What a child row references; empty if a column is NULL. */
@@ -92,8 +91,11 @@ final class ReferencedRows {
             }
             parent[inParent[i]] = row[ordinals[i]];
         }
-        shard.ifPresent(value ->
-                parent[index.keyOrdinal(0)] = eval.evaluator(value).evaluate(parent, eval));
+        if (values.isAnywhere()) {
+            parent[index.keyOrdinal(0)] = index.partitions().getFirst().region();
+        }
+        shard.ifPresent(value -> parent[index.keyOrdinal(index.firstInPartition())] =
+                eval.evaluator(value).evaluate(parent, eval));
         return Optional.of(index.key(parent));
     }
 }

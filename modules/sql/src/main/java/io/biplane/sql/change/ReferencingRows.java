@@ -6,6 +6,7 @@ import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.sql.catalog.IndexDescriptor;
+import io.biplane.sql.catalog.Partition;
 import io.biplane.sql.catalog.Reference;
 import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.catalog.StoredTable;
@@ -55,13 +56,13 @@ final class ReferencingRows {
         this.index = best;
     }
 
-    /** How many key columns after the shard, if any, are the foreign key's. */
+    /** How many key columns after the region and the shard are the foreign key's. */
     private static int prefixLength(StoredIndex index, List<Integer> ordinals) {
-        int end = index.firstDeclared();
+        int end = index.firstSearched();
         while (end < index.keyLength() && ordinals.contains(index.keyOrdinal(end))) {
             end++;
         }
-        return end - index.firstDeclared();
+        return end - index.firstSearched();
     }
 
     /**
@@ -73,22 +74,40 @@ final class ReferencingRows {
     List<Span> spans(Collection<Object[]> rows, List<Integer> at) {
         int length = prefixLength(index, ordinals);
         TreeSet<Key> prefixes = new TreeSet<>();
-        int first = length == 0 ? 0 : index.firstDeclared();
-        for (long shard = 0; shard < (first == 0 ? 1 : index.bucketCount()); shard++) {
+        int first = index.firstSearched();
+        int end = length == 0 ? 0 : first + length;
+        for (long shard = 0;
+                shard < (length == 0 ? 1 : Math.max(1, index.bucketCount()));
+                shard++) {
             for (Object[] row : rows) {
-                KeyWriter writer = new KeyWriter(index.prefix());
-                for (int i = 0; i < first + length; i++) {
-                    index.append(
-                            writer,
-                            i,
-                            i < first ? shard : row[at.get(ordinals.indexOf(index.keyOrdinal(i)))]);
+                for (Key partition : partitions(row, at)) {
+                    KeyWriter writer = new KeyWriter(partition);
+                    for (int i = index.firstInPartition(); i < end; i++) {
+                        index.append(
+                                writer,
+                                i,
+                                i < first
+                                        ? shard
+                                        : row[at.get(ordinals.indexOf(index.keyOrdinal(i)))]);
+                    }
+                    prefixes.add(writer.toKey());
                 }
-                prefixes.add(writer.toKey());
             }
         }
         return prefixes.stream()
                 .map(prefix -> new Span(prefix, prefix.prefixEnd()))
                 .toList();
+    }
+
+    /** The prefixes of all partitions, or of the one whose region is part of the foreign key. */
+    private List<Key> partitions(Object[] row, List<Integer> at) {
+        int region = ordinals.indexOf(index.keyOrdinal(0));
+        return index.partitions().isEmpty()
+                ? List.of(index.prefix())
+                : index.partitions().stream()
+                        .filter(one -> region < 0 || one.region().equals(row[at.get(region)]))
+                        .map(Partition::prefix)
+                        .toList();
     }
 
     /**

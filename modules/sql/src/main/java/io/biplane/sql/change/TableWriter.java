@@ -36,6 +36,7 @@ final class TableWriter {
     private final KvTransaction transaction;
     private final EvalContext eval;
     private final Optional<IndexWriter> indexes;
+    private final UniquenessChecks uniqueness;
     private final TreeSet<Key> left = new TreeSet<>();
     private final TreeMap<Key, Object[]> arriving = new TreeMap<>();
 
@@ -52,9 +53,14 @@ final class TableWriter {
         this.foreignKeys = foreignKeys;
         this.transaction = transaction;
         this.eval = context.eval();
+        this.uniqueness = new UniquenessChecks(derived, eval, context.heldRows()::add);
         this.indexes = table.secondary().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new IndexWriter(table, target.partial(), context));
+                : Optional.of(new IndexWriter(table, target.partial(), uniqueness, context));
+    }
+
+    UniquenessChecks uniqueness() {
+        return uniqueness;
     }
 
     /** Fails with 23502. */
@@ -130,18 +136,21 @@ final class TableWriter {
     }
 
     private void changed(Optional<Object[]> old, Optional<Object[]> row) {
+        row.ifPresent(now -> uniqueness.add(table.primary(), old.isEmpty(), old, now));
         indexes.ifPresent(writer -> writer.change(old, row));
         foreignKeys.changed(table.descriptor().id(), old, row);
     }
 
     /** Writes what has waited; 23505 if a key or a unique value is taken. Called once. */
     Promise<Unit> flush() {
-        return arriving.isEmpty() ? writeIndexes() : move().flatMap(done -> writeIndexes());
+        Promise<Unit> written =
+                arriving.isEmpty() ? writeIndexes() : move().flatMap(done -> writeIndexes());
+        return written.andThen(() -> uniqueness.run(transaction));
     }
 
     /** Whether {@link #flush} has nothing to write. */
     boolean isFlushed() {
-        return arriving.isEmpty() && indexes.isEmpty();
+        return arriving.isEmpty() && indexes.isEmpty() && uniqueness.isEmpty();
     }
 
     private Promise<Unit> writeIndexes() {

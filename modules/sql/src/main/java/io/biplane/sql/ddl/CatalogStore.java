@@ -87,6 +87,17 @@ public final class CatalogStore {
         }
     }
 
+    /**
+     * Guards those that are regional by row: an older version would miss the rows of a new region.
+     */
+    public void guardPartitioned(KvTransaction transaction, List<TableDescriptor> tables) {
+        for (TableDescriptor table : tables) {
+            if (table.regionOrdinal().isPresent()) {
+                guard(transaction, table);
+            }
+        }
+    }
+
     /** Tells a transaction that it reads tables as they are described. */
     public void readBy(KvTransaction transaction, List<TableDescriptor> tables) {
         for (TableDescriptor table : tables) {

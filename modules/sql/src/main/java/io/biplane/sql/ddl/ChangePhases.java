@@ -94,7 +94,7 @@ final class ChangePhases {
             if (index.id() == key.indexId()) {
                 next.primaryIndexId(index.id())
                         .primaryKeyName(index.name())
-                        .key(index.columns(), index.options().bucketCount());
+                        .key(index.columns(), index.options());
             } else if (key.secondaryIds().contains(index.id())) {
                 indexes.add(index);
             } else {

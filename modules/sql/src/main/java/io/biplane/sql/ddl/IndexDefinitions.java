@@ -45,16 +45,21 @@ final class IndexDefinitions {
         String name = index.name().map(Name::text).orElseGet(() -> madeUp(table, index));
         checkNameFree(table, name, index.name().map(Name::position).orElse(index.position()));
         return key.table()
-                .with(new IndexDescriptor(
-                        table.nextIndexId(),
-                        name,
-                        key.columns(),
-                        stored,
-                        index.isUnique(),
-                        index.where()
-                                .map(where -> Binder.indexPredicateSql(where, table, settings)),
-                        ElementState.PUBLIC,
-                        index.options()));
+                .with(RowRegions.partitioned(
+                        table,
+                        new IndexDescriptor(
+                                table.nextIndexId(),
+                                name,
+                                key.columns(),
+                                stored,
+                                index.isUnique(),
+                                index.where()
+                                        .map(where ->
+                                                Binder.indexPredicateSql(where, table, settings)),
+                                ElementState.PUBLIC,
+                                index.options()),
+                        table.regionOrdinal(),
+                        index.position()));
     }
 
     static KeyColumns key(TableDescriptor before, IndexDefinition index, TextSettings settings) {

@@ -8,7 +8,6 @@ import io.biplane.sql.catalog.RegionConfig;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.catalog.TableLocality;
 import io.biplane.sql.error.SqlState;
-import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.parse.RegionSyntax;
 
 import org.jspecify.annotations.NullMarked;
@@ -20,13 +19,31 @@ import java.util.Optional;
 final class Localities {
     private Localities() {}
 
-    /** {@code table}, which is in its database, with the locality. */
-    static TableDescriptor applied(
+    /** The regions of the table's database; 42P16 if it has none. */
+    static RegionConfig regions(
             CatalogSnapshot catalog, TableDescriptor table, LocalityClause clause) {
         DatabaseDescriptor database = catalog.database(table.databaseId()).orElseThrow();
-        RegionConfig regions = database.regions()
+        return database.regions()
                 .orElseThrow(() -> RegionRules.notMultiRegion(
                         database, SqlState.INVALID_TABLE_DEFINITION, clause.position()));
+    }
+
+    /** A new table, which is in its database, with the locality. */
+    static TableDescriptor created(
+            CatalogSnapshot catalog, TableDescriptor table, LocalityClause clause) {
+        regions(catalog, table, clause);
+        return applied(
+                catalog,
+                clause instanceof LocalityClause.ByRow row
+                        ? RowRegions.created(catalog, table, row)
+                        : table,
+                clause);
+    }
+
+    /** {@code table} with the locality, which its partitions must fit already. */
+    static TableDescriptor applied(
+            CatalogSnapshot catalog, TableDescriptor table, LocalityClause clause) {
+        RegionConfig regions = regions(catalog, table, clause);
         return table.toBuilder()
                 .locality(
                         switch (clause) {
@@ -37,10 +54,11 @@ final class Localities {
                                                 region -> RegionRules.checkAdded(regions, region));
                                 yield new TableLocality.ByTable(home.region().map(Name::text));
                             }
-                            case LocalityClause.ByRow _ ->
-                                throw Unsupported.CLAUSE
-                                        .at(clause.position(), "REGIONAL BY ROW")
-                                        .toException();
+                            case LocalityClause.ByRow row ->
+                                new TableLocality.ByRow(
+                                        table.column(table.regionOrdinal().orElseThrow())
+                                                .id(),
+                                        row.column().isPresent());
                         })
                 .build();
     }

@@ -175,7 +175,7 @@ public final class SchemaStatements {
                     return objects.link(place.get().holding(model), create.columns())
                             .map(table -> create.locality()
                                     .map(clause ->
-                                            Localities.applied(objects.catalog(), table, clause))
+                                            Localities.created(objects.catalog(), table, clause))
                                     .orElse(table))
                             .flatMap(table -> {
                                 store.create(transaction, place.get().name(), table);

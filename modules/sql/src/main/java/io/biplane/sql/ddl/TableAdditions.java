@@ -3,6 +3,7 @@ package io.biplane.sql.ddl;
 import io.biplane.base.async.Promise;
 import io.biplane.sql.ast.ConstraintDefinition;
 import io.biplane.sql.ast.Expr;
+import io.biplane.sql.ast.LocalityClause;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.TableChange;
@@ -16,6 +17,7 @@ import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.PendingChange;
 import io.biplane.sql.catalog.PendingChange.OtherKey;
 import io.biplane.sql.catalog.PendingChange.Phase;
+import io.biplane.sql.catalog.RegionConfig;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
@@ -29,6 +31,7 @@ import org.jspecify.annotations.NullMarked;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeSet;
 
 /**
@@ -85,6 +88,7 @@ final class TableAdditions {
                     alterPrimaryKey(key);
                 case TableChange.SetType set -> setType(set, actions.size() == 1);
                 case TableChange.SetParameters set -> setParameters(set);
+                case TableChange.SetLocality set -> setLocality(set);
                 case TableChange.AddColumn _,
                         TableChange.DropColumn _,
                         TableChange.RenameColumn _,
@@ -93,7 +97,6 @@ final class TableAdditions {
                         TableChange.DropNotNull _,
                         TableChange.ResetParameters _,
                         TableChange.DropConstraint _,
-                        TableChange.SetLocality _,
                         TableChange.RenameConstraint _ -> deferred.add(action);
             }
         }
@@ -277,9 +280,15 @@ final class TableAdditions {
     private void replaceKey(ConstraintDefinition.PrimaryKey key, boolean keepsOldUnique) {
         IndexDefinitions.KeyColumns resolved =
                 IndexDefinitions.key(draft, key.index(), session.settings());
-        if (!keepsOldUnique || !resolved.columns().equals(draft.keyColumns())) {
+        if (!keepsOldUnique || !resolved.columns().equals(KeyChange.unpartitioned(draft))) {
             adopt(resolved.table());
-            primaryKey = Optional.of(new KeyChange(key, resolved.columns(), keepsOldUnique));
+            primaryKey = Optional.of(new KeyChange(
+                    key.name(),
+                    resolved.columns(),
+                    key.index().options().bucketCount(),
+                    draft.regionOrdinal(),
+                    keepsOldUnique,
+                    key.position()));
         }
     }
 
@@ -345,6 +354,32 @@ final class TableAdditions {
                 .ifPresent(column -> adopt(
                         draft.withColumn(ColumnFamilies.added(draft, column, Optional.empty()))));
         deferred.add(set);
+    }
+
+    /** Every index is built again if the column that partitions them changes. */
+    private void setLocality(TableChange.SetLocality set) {
+        RegionConfig regions = Localities.regions(catalog, draft, set.locality());
+        OptionalInt region = set.locality() instanceof LocalityClause.ByRow clause
+                ? OptionalInt.of(regionColumn(clause, regions))
+                : OptionalInt.empty();
+        if (!region.equals(draft.regionOrdinal())) {
+            primaryKey = Optional.of(
+                    KeyChange.repartitioning(draft, region, set.locality().position()));
+        }
+        deferred.add(set);
+    }
+
+    /** A new column puts the rows in the primary region until it is published. */
+    private int regionColumn(LocalityClause.ByRow clause, RegionConfig regions) {
+        Optional<ColumnDescriptor> column = RowRegions.newColumn(catalog, draft, clause);
+        if (column.isEmpty()) {
+            return RowRegions.ordinal(catalog, draft, clause);
+        }
+        adopt(draft.withColumn(column.get()
+                .withDefault(Unparser.unparse(new Expr.StringLiteral(regions.primary(), 0)))));
+        deferred.add(new TableChange.SetDefault(
+                RowRegions.name(clause), Optional.of(RowRegions.defaultValue())));
+        return draft.columns().size() - 1;
     }
 
     private void validate(Name name) {

@@ -65,7 +65,7 @@ final class TableDefinitions {
             Statement.IndexDefinition written = create.primaryKey().get().index();
             IndexDefinitions.KeyColumns key = IndexDefinitions.key(table, written, settings);
             table = key.table().toBuilder()
-                    .key(key.columns(), written.options().bucketCount())
+                    .key(key.columns(), written.options())
                     .primaryKeyName(written.name().map(Name::text).orElse(table.primaryKeyName()))
                     .build();
         }

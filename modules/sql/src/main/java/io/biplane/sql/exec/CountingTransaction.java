@@ -82,6 +82,16 @@ public final class CountingTransaction implements KvTransaction {
     }
 
     @Override
+    public void holdAbsent(List<Key> keys) {
+        inner.holdAbsent(keys);
+    }
+
+    @Override
+    public void guardAtomically(Key key) {
+        inner.guardAtomically(key);
+    }
+
+    @Override
     public Promise<Unit> lockWrites() {
         return cancellation
                 .orCancelled(inner.lockWrites())

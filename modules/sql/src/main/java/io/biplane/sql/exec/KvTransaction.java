@@ -77,6 +77,12 @@ public interface KvTransaction {
     }
 
     /**
+     * Keeps true that these keys, which the current snapshot has found absent, are absent at the
+     * commit, even after {@link #newSnapshot}.
+     */
+    default void holdAbsent(List<Key> keys) {}
+
+    /**
      * Locks the keys that were written since the last savepoint was made, whether or not they
      * exist. Fails like {@link #get(List, RowLock)}.
      */
@@ -154,6 +160,12 @@ public interface KvTransaction {
      * as reading it.
      */
     void guard(Key key, long version);
+
+    /**
+     * Makes the guard of {@code key} part of the commit's own batch if no lease covers it, so that
+     * the writes cannot take effect after a change of the descriptor.
+     */
+    default void guardAtomically(Key key) {}
 
     /**
      * Says that reads go by that version of the table descriptor at {@code key}. The snapshot does

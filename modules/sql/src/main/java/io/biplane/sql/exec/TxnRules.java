@@ -46,6 +46,14 @@ public record TxnRules(
                 : this;
     }
 
+    /**
+     * The rules of a statement outside a transaction that writes to a table with partitions. A commit
+     * in the present would visit every region that it has read a second time.
+     */
+    public TxnRules acrossRegions() {
+        return new TxnRules(isReadCommitted, passesWrites, locksShared, locksReferenced, replicatesLocks, buffersWrites, !isReadCommitted);
+    }
+
     /** Whether a read that asks for this lock takes it. Skipping rows needs their locks. */
     public boolean takes(RowLock lock) {
         return switch (lock.strength()) {

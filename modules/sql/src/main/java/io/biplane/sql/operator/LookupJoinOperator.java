@@ -4,11 +4,13 @@ import io.biplane.base.async.Promise;
 import io.biplane.base.key.Key;
 import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.exec.HeldRows;
+import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.plan.PlanNode;
 import io.biplane.sql.scalar.Evaluator;
 import io.biplane.sql.types.KeyWriter;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -31,12 +33,22 @@ final class LookupJoinOperator implements Operator {
     @Override
     public Promise<RowBatch> next() {
         return left.next().flatMap(batch -> {
-            List<Key> keys = List.copyOf(keys(batch));
-            if (keys.isEmpty()) {
-                return Promise.ready(join(batch, List.of()));
-            }
-            return context.transaction().get(keys).map(values -> join(batch, rows(keys, values)));
+            List<UniqueLookup> lookups = keys(batch).stream().map(this::lookup).toList();
+            return UniqueLookup.find(lookups, context.transaction()::get)
+                    .map(found -> join(batch, rows(found.values())));
         });
+    }
+
+    /** 1 if the join's keys leave out the region. */
+    private int firstGiven() {
+        return plan.scan().index().keyLength() - plan.lookup().size();
+    }
+
+    private UniqueLookup lookup(Key key) {
+        return firstGiven() == 0
+                ? UniqueLookup.at(key)
+                : UniqueLookup.anywhere(
+                        plan.scan().index(), key, context.eval().session().gatewayRegion());
     }
 
     private RowBatch join(RowBatch batch, List<Object[]> right) {
@@ -55,9 +67,12 @@ final class LookupJoinOperator implements Operator {
             Object[] named = PlanOperators.evaluate(values, row, context.eval());
             if (JoinOperator.hasNoNull(named)) {
                 held.addComputed(row, named);
-                KeyWriter writer = new KeyWriter(index.prefix());
+                KeyWriter writer = new KeyWriter(
+                        firstGiven() == 0
+                                ? index.prefix()
+                                : index.partitions().getFirst().prefix());
                 for (int i = 0; i < plan.lookup().size(); i++) {
-                    index.append(writer, i, named[plan.lookup().get(i)]);
+                    index.append(writer, firstGiven() + i, named[plan.lookup().get(i)]);
                 }
                 keys.add(writer.toKey());
             }
@@ -66,16 +81,13 @@ final class LookupJoinOperator implements Operator {
         return keys;
     }
 
-    private List<Object[]> rows(List<Key> keys, List<Optional<byte[]>> values) {
+    private List<Object[]> rows(Collection<ScanPage.Pair> pairs) {
         List<Object[]> rows = new ArrayList<>();
         Optional<Evaluator> filter = plan.scan().filter().map(context.eval()::evaluator);
-        for (int i = 0; i < keys.size(); i++) {
-            if (values.get(i).isPresent()) {
-                Object[] row =
-                        plan.scan().index().row(keys.get(i), values.get(i).get());
-                if (filter.isEmpty() || filter.get().isTrue(row, context.eval())) {
-                    rows.add(row);
-                }
+        for (ScanPage.Pair pair : pairs) {
+            Object[] row = plan.scan().index().row(pair.key(), pair.value());
+            if (filter.isEmpty() || filter.get().isTrue(row, context.eval())) {
+                rows.add(row);
             }
         }
         return rows;

@@ -74,7 +74,7 @@ final class PlanOperators {
     private static Operator whole(PlanNode node, ExecContext context) {
         return switch (node) {
             case PlanNode.Scan scan ->
-                filter(new ScanOperator(scan, context), scan.filter(), context);
+                filter(ScanOperator.of(scan, context), scan.filter(), context);
             case PlanNode.IndexJoin join ->
                 filter(indexJoin(of(join.input(), context), join, context), join.filter(), context);
             case PlanNode.Values values -> values(values, context);

@@ -9,6 +9,7 @@ import io.biplane.sql.scalar.EvalContext;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -31,16 +32,31 @@ final class ScanOperator implements Operator {
     private final int pageRowsMax;
     private int pageRows;
 
-    ScanOperator(PlanNode.Scan scan, ExecContext context) {
+    static Operator of(PlanNode.Scan scan, ExecContext context) {
+        if (context.reach() instanceof ExecContext.Only only) {
+            return new ScanOperator(scan, List.of(), only.spans(), context);
+        }
+        if (scan.spansRegions()) {
+            return PartitionScan.of(scan, context);
+        }
+        return scan.constraint().isPoints(scan.index().keyLength())
+                ? new ScanOperator(
+                        scan,
+                        Spans.prefixes(scan.index(), scan.constraint(), context.eval()),
+                        List.of(),
+                        context)
+                : new ScanOperator(
+                        scan,
+                        List.of(),
+                        Spans.spans(scan.index(), scan.constraint(), context.eval()),
+                        context);
+    }
+
+    ScanOperator(PlanNode.Scan scan, Collection<Key> keys, List<Span> spans, ExecContext context) {
         this.scan = scan;
         this.context = context;
-        if (context.reach() instanceof ExecContext.Only only) {
-            spans.addAll(only.spans());
-        } else if (scan.constraint().isPoints(scan.index().keyLength())) {
-            keys.addAll(Spans.prefixes(scan.index(), scan.constraint(), context.eval()));
-        } else {
-            spans.addAll(Spans.spans(scan.index(), scan.constraint(), context.eval()));
-        }
+        this.keys.addAll(keys);
+        this.spans.addAll(spans);
         this.pageRowsMax = Math.min(PAGE_ROWS_MAX, context.resources().batchRows());
         this.pageRows = Math.min(
                 pageRowsMax,
@@ -87,16 +103,19 @@ final class ScanOperator implements Operator {
         }
     }
 
+    /** Locks the rows if the scan is to. */
+    static Promise<List<Optional<byte[]>>> get(List<Key> keys, ExecContext context) {
+        return context.reach() instanceof ExecContext.Locking locking
+                ? context.transaction().get(keys, locking.lock())
+                : context.transaction().get(keys);
+    }
+
     private Promise<RowBatch> nextKeys() {
         List<Key> wanted = new ArrayList<>();
         while (!keys.isEmpty() && wanted.size() < Math.min(KEYS_MAX, pageRowsMax)) {
             wanted.add(scan.isReverse() ? keys.pollLast() : keys.pollFirst());
         }
-        Promise<List<Optional<byte[]>>> read = context.reach()
-                        instanceof ExecContext.Locking locking
-                ? context.transaction().get(Collections.unmodifiableList(wanted), locking.lock())
-                : context.transaction().get(Collections.unmodifiableList(wanted));
-        return read.map(values -> {
+        return get(Collections.unmodifiableList(wanted), context).map(values -> {
             List<Object[]> found = new ArrayList<>(wanted.size());
             for (int i = 0; i < wanted.size(); i++) {
                 if (values.get(i).isPresent()) {

@@ -182,7 +182,11 @@ final class ConstraintRows {
         List<Integer> key = reference.isToPrimaryKey()
                 ? reference.parent().declaredKey()
                 : reference.uniqueIndex().orElseThrow().declaredOrdinals();
-        return key.indexOf(reference.parentOrdinals().get(column)) + 1;
+        // An implicit region comes first.
+        return key.indexOf(reference.parentOrdinals().get(column))
+                + 1
+                + reference.parentOrdinals().size()
+                - key.size();
     }
 
     /** For a foreign key, the columns that it references. */

@@ -53,7 +53,7 @@ final class ComputedKeys {
 
     /** The shard of a hash-sharded index, over a row of its table. */
     static Scalar shard(StoredIndex index) {
-        return ComputedColumns.bind(index.table(), index.keyOrdinal(0));
+        return ComputedColumns.bind(index.table(), index.keyOrdinal(index.firstInPartition()));
     }
 
     /** {@code shard} over {@code values}, which are those of the key columns after it. */
@@ -61,11 +61,11 @@ final class ComputedKeys {
         if (!(shard instanceof Scalar.Column column)) {
             return Scalars.mapChildren(shard, child -> over(child, index, values));
         }
-        int position = 1;
+        int position = index.firstSearched();
         while (index.keyOrdinal(position) != column.index()) {
             position++;
         }
-        return values.get(position - 1);
+        return values.get(position - index.firstSearched());
     }
 
     /**

@@ -65,11 +65,29 @@ final class ConstraintFinder {
 
     /** Without looking into ORs, but for those that list one column's values. */
     private static Found simple(StoredIndex index, List<Scalar> conjuncts) {
+        if (index.partitions().isEmpty()) {
+            return inPartition(index, conjuncts);
+        }
         ConstraintFinder finder = new ConstraintFinder(index, conjuncts);
+        Optional<Alternatives> regions = finder.takeEquality(index.keyOrdinal(0), 1);
+        Found inner = inPartition(index, finder.rest);
+        if (regions.isEmpty() && inner.constraint().isAll()) {
+            return inner;
+        }
+        KeyConstraint constraint = KeyConstraint.anyOf(inner.constraint().arms().stream()
+                .map(arm -> arm.after(regions.orElseGet(() -> RegionKeys.possible(index, arm))))
+                .toList());
+        return new Found(constraint, inner.rest());
+    }
+
+    /** The same for the key columns after the region. */
+    private static Found inPartition(StoredIndex index, List<Scalar> conjuncts) {
+        ConstraintFinder finder = new ConstraintFinder(index, conjuncts);
+        int first = index.firstInPartition();
         boolean isShardGiven = index.bucketCount() == 0
                 || conjuncts.stream()
-                        .anyMatch(one -> equality(one, index.keyOrdinal(0)).isPresent());
-        KeyConstraint constraint = finder.constraint(isShardGiven ? 0 : 1);
+                        .anyMatch(one -> equality(one, index.keyOrdinal(first)).isPresent());
+        KeyConstraint constraint = finder.constraint(isShardGiven ? first : first + 1);
         if (isShardGiven || constraint.isAll()) {
             return new Found(constraint, List.copyOf(finder.rest));
         }

@@ -252,6 +252,9 @@ public final class Explain {
         add(depth, "table: " + table + (isPrimary ? "" : "@" + scan.index().name()));
         boolean isCut = scan.constraint().isAll() && scan.limit().isPresent();
         add(depth, "spans: " + (isCut ? "LIMITED SCAN" : scan.constraint().text()));
+        if (scan.spansRegions() && !scan.constraint().isAll()) {
+            add(depth, "locality optimized");
+        }
         scan.filter().ifPresent(f -> add(depth, "filter: " + Scalars.text(f)));
         scan.limit().ifPresent(limit -> add(depth, "limit pushed down"));
     }

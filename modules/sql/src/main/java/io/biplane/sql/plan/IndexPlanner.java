@@ -143,9 +143,9 @@ final class IndexPlanner {
                 required);
     }
 
-    /** A shard narrows nothing that the other columns do not. */
+    /** A region or a shard narrows nothing that the other columns do not. */
     private static int weight(StoredIndex index, ConstraintFinder.Found found) {
-        return Math.max(0, found.constraint().weight() - 4 * index.firstDeclared());
+        return Math.max(0, found.constraint().weight() - 4 * index.firstSearched());
     }
 
     private static Choice choice(PlanNode node, int weight, Required required) {

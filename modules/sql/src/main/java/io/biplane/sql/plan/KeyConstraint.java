@@ -36,6 +36,20 @@ public record KeyConstraint(
                 first.equalities, first.low, first.high, arms.subList(1, arms.size()));
     }
 
+    /** This arm, with the values of a key column before its own. */
+    KeyConstraint after(Alternatives first) {
+        List<Alternatives> all = new ArrayList<>(equalities);
+        all.addFirst(first);
+        return new KeyConstraint(all, low, high);
+    }
+
+    /** Whether all its keys have one value in the first key column. */
+    public boolean fixesFirst() {
+        return others.isEmpty()
+                && !equalities.isEmpty()
+                && equalities.getFirst().isSingle();
+    }
+
     /** This constraint without the others, then those. */
     public List<KeyConstraint> arms() {
         List<KeyConstraint> arms = new ArrayList<>(others.size() + 1);

@@ -21,7 +21,7 @@ final class KeyOrder {
             return tryOrder(join.input(), keys)
                     .map(input -> new PlanNode.IndexJoin(input, join.table(), join.filter()));
         }
-        if (!(node instanceof PlanNode.Scan scan)) {
+        if (!(node instanceof PlanNode.Scan scan) || scan.spansRegions()) {
             return Optional.empty();
         }
         boolean isReverse = isReverse(scan, keys);

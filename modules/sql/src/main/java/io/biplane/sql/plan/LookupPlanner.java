@@ -42,17 +42,21 @@ final class LookupPlanner {
     private static PlanNode.LookupJoin lookupJoin(
             PlanNode.Join join, PlanNode.Scan scan, List<Integer> lookup) {
         StoredIndex index = scan.index();
+        Stream<Integer> region = index.firstDeclared() == index.firstSearched()
+                        && !index.partitions().isEmpty()
+                ? key(join, index.keyOrdinal(0)).stream()
+                : Stream.empty();
         if (index.bucketCount() == 0) {
-            return new PlanNode.LookupJoin(join, scan, lookup);
+            return new PlanNode.LookupJoin(
+                    join, scan, Stream.concat(region, lookup.stream()).toList());
         }
+        int shard = index.keyOrdinal(index.firstInPartition());
         Scalar given = ComputedKeys.over(
                 ComputedKeys.shard(index),
                 index,
                 lookup.stream().map(join.left().keys()::get).toList());
         Scalar held = new Scalar.Column(
-                index.keyOrdinal(0),
-                SqlType.INT8,
-                index.table().column(index.keyOrdinal(0)).name());
+                shard, SqlType.INT8, index.table().column(shard).name());
         return new PlanNode.LookupJoin(
                 new PlanNode.Join(
                         join.kind(),
@@ -61,7 +65,10 @@ final class LookupPlanner {
                         join.condition(),
                         false),
                 scan,
-                Stream.concat(Stream.of(join.left().keys().size()), lookup.stream())
+                Stream.concat(
+                                Stream.concat(
+                                        region, Stream.of(join.left().keys().size())),
+                                lookup.stream())
                         .toList());
     }
 
@@ -106,19 +113,23 @@ final class LookupPlanner {
     private static Optional<List<Integer>> lookup(PlanNode.Join join, PlanNode.Scan scan) {
         List<Integer> lookup = new ArrayList<>();
         for (int i = scan.index().firstDeclared(); i < scan.index().keyLength(); i++) {
-            int ordinal = scan.index().keyOrdinal(i);
-            int found = -1;
-            for (int key = 0; key < join.right().keys().size(); key++) {
-                Scalar scalar = join.right().keys().get(key);
-                if (scalar instanceof Scalar.Column column && column.index() == ordinal) {
-                    found = key;
-                }
-            }
-            if (found < 0) {
+            Optional<Integer> found = key(join, scan.index().keyOrdinal(i));
+            if (found.isEmpty()) {
                 return Optional.empty();
             }
-            lookup.add(found);
+            lookup.add(found.get());
         }
         return Optional.of(lookup);
+    }
+
+    /** The last key of the join that is a column of its right side. */
+    private static Optional<Integer> key(PlanNode.Join join, int ordinal) {
+        for (int key = join.right().keys().size() - 1; key >= 0; key--) {
+            if (join.right().keys().get(key) instanceof Scalar.Column column
+                    && column.index() == ordinal) {
+                return Optional.of(key);
+            }
+        }
+        return Optional.empty();
     }
 }

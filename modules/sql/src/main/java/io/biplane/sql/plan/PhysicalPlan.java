@@ -10,6 +10,7 @@ import io.biplane.sql.types.SqlType;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -124,6 +125,21 @@ public record PhysicalPlan(
             }
             return count == table().descriptor().columns().size();
         }
+
+        /** Positions of the columns that {@code gen_random_uuid()} fills in every row. */
+        public List<Integer> randomUuids() {
+            List<List<Scalar>> rows = source instanceof PlanNode.Values values
+                    ? values.rows()
+                    : source instanceof PlanNode.Project project
+                            ? List.of(project.columns())
+                            : List.of();
+            return IntStream.range(0, rows.isEmpty() ? 0 : rows.getFirst().size())
+                    .filter(i -> rows.stream()
+                            .allMatch(row -> row.get(i) instanceof Scalar.Call call
+                                    && call.function().name().equals("gen_random_uuid")))
+                    .boxed()
+                    .toList();
+        }
     }
 
     /** See {@link io.biplane.sql.bind.BoundStatement.ConflictUpdate}. */
@@ -147,6 +163,11 @@ public record PhysicalPlan(
             }
         }
         return false;
+    }
+
+    /** Whether one of its tables is regional by row. */
+    public boolean hasPartitions() {
+        return tables.stream().anyMatch(table -> table.regionOrdinal().isPresent());
     }
 
     /** What its locking clauses lock. */

@@ -32,7 +32,12 @@ public sealed interface PlanNode {
             Optional<Scalar> filter,
             boolean isReverse,
             Optional<Limit> limit)
-            implements PlanNode {}
+            implements PlanNode {
+        /** Whether it may read several partitions. Its rows then come in no key order. */
+        public boolean spansRegions() {
+            return !index.partitions().isEmpty() && !constraint.fixesFirst();
+        }
+    }
 
     /**
      * Gets the whole row of each entry that {@code input} reads, in its order.
@@ -151,7 +156,8 @@ public sealed interface PlanNode {
      *
      * @param join the same join, as it would be with all rows of the right side
      * @param scan of the whole right side, whose place it takes
-     * @param lookup for each column of the primary key, which of the join's keys gives its value
+     * @param lookup for each column of the primary key, which of the join's keys gives its value;
+     *     an implicit region may be left out
      */
     record LookupJoin(Join join, Scan scan, List<Integer> lookup) implements PlanNode {}
 

@@ -73,7 +73,7 @@ public final class FallibleConditions {
     }
 
     /** Whether the values of a right row can make {@code scalar} fail. */
-    static boolean canFail(Scalar scalar, int leftWidth) {
+    public static boolean canFail(Scalar scalar, int leftWidth) {
         return Scalars.any(scalar, node -> !isTotal(node) && usesRight(node, leftWidth));
     }
 

@@ -9,6 +9,7 @@ import io.biplane.sql.types.style.TextSettings;
 import io.biplane.sql.types.style.TextStyle;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a statement asks of the session that runs it, beside its own rows: the session's variables,
@@ -82,6 +83,16 @@ public interface SessionInfo {
     /** The server's clock as a TIMESTAMPTZ; {@code otherwise} away from a session. */
     default long clockMicros(long otherwise) {
         return otherwise;
+    }
+
+    /** The region of the session's node, if it has one. */
+    default Optional<String> gatewayRegion() {
+        return Optional.empty();
+    }
+
+    /** Whether a value of {@code gen_random_uuid()} is checked for uniqueness across regions. */
+    default boolean checksRandomUuids() {
+        return false;
     }
 
     /** Makes the statement wait so much longer once it has computed its rows. */

@@ -1,5 +1,6 @@
 package io.biplane.sql.session;
 
+import io.biplane.sql.exec.TxnRules;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
@@ -369,9 +370,8 @@ final class QueryRunner {
         KvTransaction kv = new CountingTransaction(
                 attempt.locking().orElseGet(() -> connection.begin(attempt.options(!mayLock))),
                 bounds.resources(run.work()));
-        kv.setRules(variables
-                .rules(view.settings().defaultIsolation(), true, false)
-                .forStatement(compiled.locks()));
+        TxnRules rules = variables.rules(view.settings().defaultIsolation(), true, false).forStatement(compiled.locks());
+        kv.setRules(plan.isWrite() && plan.hasPartitions() ? rules.acrossRegions() : rules);
         kv.setPriority(variables.priority());
         kv.setLockTimeout(variables.lockTimeoutNanos());
         if (mayLock) {
@@ -381,6 +381,7 @@ final class QueryRunner {
             guard(new ReadTables().before(plan, Collections.emptySet()), kv);
         }
         server.catalogStore().guardConverting(kv, plan.tables());
+        server.catalogStore().guardPartitioned(kv, plan.tables());
         if (plan.tables().size() > 1) {
             server.catalogStore().readBy(kv, plan.tables());
         }

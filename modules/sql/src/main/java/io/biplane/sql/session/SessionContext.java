@@ -122,6 +122,16 @@ final class SessionContext implements SessionInfo, SessionFacts, CatalogNames {
         running = Optional.empty();
     }
 
+    @Override
+    public boolean checksRandomUuids() {
+        return server.environment().checksRandomUuids();
+    }
+
+    @Override
+    public Optional<String> gatewayRegion() {
+        return RegionFunctions.region(variables.value("locality"));
+    }
+
     /** @param own the catalog, if the statement's transaction has read it */
     void worksOn(List<TableDescriptor> tables, Optional<CatalogSnapshot> own) {
         regions = new RegionFunctions(own.orElse(server.catalogCache().lastLoaded()), tables);

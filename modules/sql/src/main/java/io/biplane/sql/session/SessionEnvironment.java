@@ -68,6 +68,11 @@ public interface SessionEnvironment {
         return Optional.empty();
     }
 
+    /** {@code sql.optimizer.uniqueness_checks_for_gen_random_uuid.enabled}. */
+    default boolean checksRandomUuids() {
+        return false;
+    }
+
     /**
      * Whether each plan is written and read again before it runs, as if another instance had made
      * it. A check that plans are data: it may change nothing but the time.

@@ -1,5 +1,6 @@
 package io.biplane.sql.typing;
 
+import io.biplane.sql.types.enums.EnumType;
 import io.biplane.sql.ast.Expr.BinaryOperator;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.error.SqlException;
@@ -270,10 +271,10 @@ public final class Coercion {
         Scalar value = scalar;
         if (from == Kind.UNKNOWN) {
             value = settle(scalar, column.type(), position);
-            from = value.type().kind();
+            from = value.type().kind(); } else if (EnumType.within(to).isPresent() && scalar instanceof Scalar.Choice choice && isOfLiterals(choice)) {
+            return labels(choice, column.type(), position);
         }
-        Optional<Conversion> conversion = Types.conversion(from, to)
-                .filter(found -> found.context() != Conversion.Context.EXPLICIT);
+        Optional<Conversion> conversion = Types.conversion(from, to).filter(found -> found.context() != Conversion.Context.EXPLICIT);
         if (conversion.isEmpty()) {
             throw new SqlException(
                     SqlState.DATATYPE_MISMATCH,
@@ -284,6 +285,22 @@ public final class Coercion {
         return conversion.get().isSame() && !to.isFitted(column.type())
                 ? value
                 : folded(new Scalar.Cast(value, column.type(), true));
+    }
+
+    private static boolean isOfLiterals(Scalar scalar) {
+        return scalar instanceof Scalar.Choice choice
+                ? choice.results().stream().allMatch(Coercion::isOfLiterals) && isOfLiterals(choice.otherwise())
+                : scalar instanceof Scalar.Constant && scalar.type().kind() == Kind.STRING;
+    }
+
+    /** A CASE whose results are strings takes the type of the enum that it is assigned to, as in CockroachDB. */
+    private Scalar labels(Scalar scalar, SqlType target, int position) {
+        return scalar instanceof Scalar.Choice choice
+                ? new Scalar.Choice(
+                        choice.conditions(),
+                        choice.results().stream().map(result -> labels(result, target, position)).toList(),
+                        labels(choice.otherwise(), target, position))
+                : settle(scalar, target, position);
     }
 
     /**

@@ -20,6 +20,9 @@ final class NodeEnvironment implements SessionEnvironment {
 
     private static final Setting<Boolean> READ_COMMITTED =
             Setting.bool("sql.txn.read_committed_isolation.enabled", SettingScope.APPLICATION);
+    private static final Setting<Boolean> CHECKS_RANDOM_UUIDS = Setting.bool(
+            "sql.optimizer.uniqueness_checks_for_gen_random_uuid.enabled",
+            SettingScope.APPLICATION);
     /**
      * Before this release the level is a preview and off. Source: CockroachDB "Read Committed
      * Transactions".
@@ -72,6 +75,11 @@ final class NodeEnvironment implements SessionEnvironment {
     public boolean allowsReadCommitted() {
         return setup.binary().isAtLeast(READ_COMMITTED_SINCE)
                 && READ_COMMITTED.in(settings.current());
+    }
+
+    @Override
+    public boolean checksRandomUuids() {
+        return CHECKS_RANDOM_UUIDS.in(settings.current());
     }
 
     @Override

@@ -42,6 +42,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.TreeSet;
 
 /**
  * One transaction: reads of one instant, buffered writes with locks on their keys, one batch to
@@ -56,6 +57,7 @@ final class OptimisticTransaction implements KvTransaction {
     private final WriteBuffer writes = new WriteBuffer();
     private final List<Span> readSpans = new ArrayList<>();
     private final TreeMap<Key, Long> guards = new TreeMap<>();
+    private final Set<Key> atomicGuards = new TreeSet<>();
     /** Versions of the descriptors that it has read by. */
     private final TreeMap<Key, Long> readBy = new TreeMap<>();
 
@@ -302,6 +304,30 @@ final class OptimisticTransaction implements KvTransaction {
                     ? Promise.done()
                     : verify(held, port.setup().clock().now());
         });
+    }
+
+    /**
+     * A READ COMMITTED commit must not fail on these keys, so it writes tombstones there, whose
+     * locks make other writers wait. Source: CockroachDB 24.3's uniqueness checks at that level.
+     */
+    @Override
+    public void holdAbsent(List<Key> keys) {
+        checkOpen();
+        for (Key key : keys) {
+            if (writes.covers(key)) {
+                continue;
+            }
+            if (locks.rules().isReadCommitted()) {
+                writes.delete(key);
+            } else {
+                heldReads.add(new KvRequest.Refresh(Span.of(key), snapshot.readAt()));
+            }
+        }
+    }
+
+    @Override
+    public void guardAtomically(Key key) {
+        atomicGuards.add(key);
     }
 
     /** @param at zero for the leaseholder's present */
@@ -751,6 +777,11 @@ final class OptimisticTransaction implements KvTransaction {
 
     private Promise<Optional<Long>> storedVersion(Key key) {
         return port.send(List.of(new KvRequest.Get(key)))
+                .then(reply -> {
+                    if (reply instanceof BatchReply.Ok ok && atomicGuards.contains(key)) {
+                        heldReads.add(new KvRequest.Refresh(Span.of(key), ok.at()));
+                    }
+                })
                 .map(reply -> ((KvResponse.Value) KvPort.responses(reply).get(0))
                         .value()
                         .map(DescriptorCodec::version));
@@ -806,11 +837,11 @@ final class OptimisticTransaction implements KvTransaction {
 
     /**
      * The time of its reads, or zero for the present. What was written without a lock, such as a
-     * descriptor, takes effect in the present.
+     * descriptor, takes effect in the present; a statement of its own never locks its writes.
      */
     private Timestamp commitTime() {
         return fixed.orElseGet(
-                () -> locks.rules().keepsTimestamp() && writes.allMatch(locks::coversWrite)
+                () -> locks.rules().keepsTimestamp() && (options.isImplicit() || writes.allMatch(locks::coversWrite))
                         ? snapshot.readAt()
                         : Timestamp.ZERO);
     }

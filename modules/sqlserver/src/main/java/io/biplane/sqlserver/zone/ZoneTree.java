@@ -10,6 +10,9 @@ import io.biplane.sql.admin.ZonePort.ZoneId;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.IndexDescriptor;
+import io.biplane.sql.catalog.Partition;
+import io.biplane.sql.catalog.StoredIndex;
+import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.types.KeyEncoding;
@@ -188,6 +191,9 @@ public final class ZoneTree {
                         TenantKeys.index(tenant, table.id(), index.id()),
                         resolved(new ZoneId(table.id(), index.id())));
             }
+            if (table.regionOrdinal().isPresent() || table.change().isPresent()) {
+                addPartitions(tenant, table, starts);
+            }
             nextId = table.id() + 1;
             tail = resolved(ZoneId.of(table.databaseId()));
         }
@@ -198,6 +204,29 @@ public final class ZoneTree {
         }
         starts.put(TenantKeys.table(tenant, nextId), tail);
         return starts;
+    }
+
+    /**
+     * The first partition of an index begins where the index does, so that no range is left empty.
+     */
+    private void addPartitions(
+            TenantId tenant, TableDescriptor table, TreeMap<Key, ZoneConfig> starts) {
+        StoredTable stored = new StoredTable(TenantKeys.prefix(tenant), table);
+        for (StoredIndex index : Stream.concat(
+                        Stream.of(stored.primary()), stored.secondary().stream())
+                .toList()) {
+            Map.Entry<Key, ZoneConfig> ofIndex = starts.floorEntry(index.prefix());
+            for (Partition partition : index.partitions()) {
+                starts.put(
+                        partition.equals(index.partitions().getFirst())
+                                ? ofIndex.getKey()
+                                : partition.prefix(),
+                        ofIndex.getValue()
+                                .with(RegionZones.of(
+                                        catalog.regions(table.databaseId()).orElseThrow(),
+                                        partition.region().label())));
+            }
+        }
     }
 
     /** The object as it is written after ALTER. */
