@@ -15,6 +15,7 @@ import io.biplane.testbed.cluster.ZoneConformance;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -37,7 +38,8 @@ class RegionalByRowTest {
                 Long.getLong("seed", 1),
                 ClusterConfig.of(9, TestCluster.V25_2)
                         .withNodes(IntStream.rangeClosed(1, 9)
-                                .mapToObj(n -> NodeConfig.of(n).at(REGIONS.get((n - 1) / 3), "z" + n))
+                                .mapToObj(
+                                        n -> NodeConfig.of(n).at(REGIONS.get((n - 1) / 3), "z" + n))
                                 .toList())
                         .with(VirtualClusterConfig.of("main", 1)));
         test.rows("main", "CREATE DATABASE d PRIMARY REGION a REGIONS a, b, c");
@@ -47,10 +49,19 @@ class RegionalByRowTest {
             run(client, "USE d");
             CLIENTS.add(client);
         }
-        run(CLIENTS.getLast(), "CREATE TABLE u (id UUID PRIMARY KEY DEFAULT gen_random_uuid(), email STRING UNIQUE, n INT8) LOCALITY REGIONAL BY ROW");
+        run(
+                CLIENTS.getLast(),
+                "CREATE TABLE u (id UUID PRIMARY KEY DEFAULT gen_random_uuid(), email STRING UNIQUE, n INT8) LOCALITY REGIONAL BY ROW");
         test.runFor(3);
-        test.runUntil(() -> test.cluster.ranges().stream().noneMatch(RangeDescriptor::isChanging) && ZoneConformance.firstViolation(test.cluster).isEmpty(), 60);
+        test.runUntil(
+                () -> test.cluster.ranges().stream().noneMatch(RangeDescriptor::isChanging)
+                        && ZoneConformance.firstViolation(test.cluster).isEmpty(),
+                60);
         test.runFor(3);
+    }
+
+    @BeforeEach
+    void separateRegions() {
         test.sim.network().betweenRegions(Latency.fixed((long) (TRIP_MILLIS / 2 * 1e6)));
     }
 
@@ -73,10 +84,9 @@ class RegionalByRowTest {
             begun = test.sim.nowNanos();
             run(CLIENTS.get(1), sql.replace("#", Integer.toString(i)));
         }
-        // The client is in no region, and pays no trip itself.
+        // The client is outside the regions, so its own messages take one trip.
         double millis = (test.sim.nowNanos() - begun) / 1e6;
-        System.out.println("LAT " + millis + " " + sql);
-        return (long) (millis / TRIP_MILLIS);
+        return (long) (millis / TRIP_MILLIS) - 1;
     }
 
     @Test
@@ -85,7 +95,8 @@ class RegionalByRowTest {
         List<Long> trips = List.of(
                 remoteTrips("INSERT INTO u (n) VALUES (#)"),
                 remoteTrips("INSERT INTO u (email) VALUES ('near#')"),
-                remoteTrips("INSERT INTO u (email) VALUES ('new#') ON CONFLICT (email) DO UPDATE SET n = 1"),
+                remoteTrips(
+                        "INSERT INTO u (email) VALUES ('new#') ON CONFLICT (email) DO UPDATE SET n = 1"),
                 remoteTrips("INSERT INTO u (email) VALUES ('near#') ON CONFLICT DO NOTHING"),
                 remoteTrips("SELECT n FROM u WHERE email = 'near#'"),
                 remoteTrips("UPDATE u SET n = 7 WHERE email = 'near#'"),
@@ -95,10 +106,14 @@ class RegionalByRowTest {
                 remoteTrips("SELECT id FROM u WHERE email > 'e'"));
         assertThat(trips).containsExactly(0L, 1L, 1L, 0L, 0L, 0L, 0L, 1L, 1L, 1L);
 
-        test.rows("main", "SET CLUSTER SETTING sql.optimizer.uniqueness_checks_for_gen_random_uuid.enabled = true");
+        test.rows(
+                "main",
+                "SET CLUSTER SETTING sql.optimizer.uniqueness_checks_for_gen_random_uuid.enabled = true");
         test.runFor(1);
         assertThat(remoteTrips("INSERT INTO u (n) VALUES (#)")).isEqualTo(1);
-        test.rows("main", "RESET CLUSTER SETTING sql.optimizer.uniqueness_checks_for_gen_random_uuid.enabled");
+        test.rows(
+                "main",
+                "RESET CLUSTER SETTING sql.optimizer.uniqueness_checks_for_gen_random_uuid.enabled");
         test.runFor(1);
     }
 
@@ -107,14 +122,25 @@ class RegionalByRowTest {
         List<TestClient> racers = CLIENTS.subList(0, REGIONS.size());
         List<Integer> before = racers.stream().map(one -> one.replies.size()).toList();
         racers.forEach(one -> one.send(sql));
-        test.runUntil(() -> IntStream.range(0, racers.size()).allMatch(i -> racers.get(i).replies.size() > before.get(i)), 60);
+        test.runUntil(
+                () -> IntStream.range(0, racers.size())
+                        .allMatch(i -> racers.get(i).replies.size() > before.get(i)),
+                60);
         return racers.stream()
-                .map(one -> one.replies.getLast().result().error().map(SqlError::code).orElse("ok"))
+                .map(one -> one.replies
+                        .getLast()
+                        .result()
+                        .error()
+                        .map(SqlError::code)
+                        .orElse("ok"))
                 .toList();
     }
 
     private static Object count(String from) {
-        return run(CLIENTS.getFirst(), "SELECT count(*) FROM " + from).rows().getFirst().value(0);
+        return run(CLIENTS.getFirst(), "SELECT count(*) FROM " + from)
+                .rows()
+                .getFirst()
+                .value(0);
     }
 
     @Test
@@ -122,11 +148,19 @@ class RegionalByRowTest {
         int round = 0;
         for (String level : List.of("read committed", "serializable")) {
             race("SET default_transaction_isolation = '" + level + "'");
-            for (String conflict : List.of("", " ON CONFLICT DO NOTHING", " ON CONFLICT (email) DO UPDATE SET n = 1")) {
+            for (String conflict : List.of(
+                    "", " ON CONFLICT DO NOTHING", " ON CONFLICT (email) DO UPDATE SET n = 1")) {
                 String email = "'race" + round++ + "'";
-                List<String> codes = race("INSERT INTO u (email) VALUES (" + email + ")" + conflict);
-                assertThat(codes).as(level + conflict).containsExactlyInAnyOrder("ok", conflict.isEmpty() ? "23505" : "ok", conflict.isEmpty() ? "23505" : "ok");
-                assertThat(count("u WHERE email >= " + email + " AND email <= " + email)).isEqualTo(1L);
+                List<String> codes =
+                        race("INSERT INTO u (email) VALUES (" + email + ")" + conflict);
+                assertThat(codes)
+                        .as(level + conflict)
+                        .containsExactlyInAnyOrder(
+                                "ok",
+                                conflict.isEmpty() ? "23505" : "ok",
+                                conflict.isEmpty() ? "23505" : "ok");
+                assertThat(count("u WHERE email >= " + email + " AND email <= " + email))
+                        .isEqualTo(1L);
             }
         }
     }
@@ -154,13 +188,13 @@ class RegionalByRowTest {
                     StatementResult committed = one.execute("COMMIT");
                     test.runUntil(() -> other.replies.size() > sent, 30);
                     StatementResult inserted = other.replies.getLast().result();
-                    StatementResult ended = other.execute("COMMIT");
-                    System.out.println("CLAIM " + buffered + first + second + committed.error().map(SqlError::code) + inserted.error().map(SqlError::code) + ended.error().map(SqlError::code));
+                    other.execute("COMMIT");
                     if (first.equals(second) && first.equals(levels.getFirst())) {
                         assertThat(committed.error()).isEmpty();
                         assertThat(inserted.error().map(SqlError::code)).contains("23505");
                     }
-                    assertThat(count("u WHERE email >= " + email + " AND email <= " + email)).isEqualTo(1L);
+                    assertThat(count("u WHERE email >= " + email + " AND email <= " + email))
+                            .isEqualTo(1L);
                 }
             }
         }
@@ -184,8 +218,11 @@ class RegionalByRowTest {
     @Test
     void when_localitiesAndRegionsChangeUnderWrites_then_valuesStayUnique() {
         TestClient admin = CLIENTS.getLast();
+        test.sim.network().betweenRegions(Latency.fixed(3_000_000));
         run(admin, "CREATE DATABASE e PRIMARY REGION a REGIONS a, b");
-        run(admin, "CREATE TABLE e.m (id INT8 PRIMARY KEY DEFAULT unique_rowid(), code INT8 UNIQUE)");
+        run(
+                admin,
+                "CREATE TABLE e.m (id INT8 PRIMARY KEY DEFAULT unique_rowid(), code INT8 UNIQUE)");
         run(admin, "INSERT INTO e.m (code) SELECT generate_series(1, 20)");
         race("USE e");
         raceDuring("ALTER TABLE e.m SET LOCALITY REGIONAL BY ROW");

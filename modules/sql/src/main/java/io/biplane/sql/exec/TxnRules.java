@@ -47,11 +47,18 @@ public record TxnRules(
     }
 
     /**
-     * The rules of a statement outside a transaction that writes to a table with partitions. A commit
-     * in the present would visit every region that it has read a second time.
+     * The rules of a statement outside a transaction that writes to a table with partitions. A
+     * commit in the present would visit every region that it has read a second time.
      */
     public TxnRules acrossRegions() {
-        return new TxnRules(isReadCommitted, passesWrites, locksShared, locksReferenced, replicatesLocks, buffersWrites, !isReadCommitted);
+        return new TxnRules(
+                isReadCommitted,
+                passesWrites,
+                locksShared,
+                locksReferenced,
+                replicatesLocks,
+                buffersWrites,
+                !isReadCommitted);
     }
 
     /** Whether a read that asks for this lock takes it. Skipping rows needs their locks. */

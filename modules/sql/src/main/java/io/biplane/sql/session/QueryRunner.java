@@ -1,6 +1,5 @@
 package io.biplane.sql.session;
 
-import io.biplane.sql.exec.TxnRules;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
@@ -30,6 +29,7 @@ import io.biplane.sql.exec.KvSavepoint;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.StatementBounds;
 import io.biplane.sql.exec.TxnOptions;
+import io.biplane.sql.exec.TxnRules;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.flow.FlowPort;
 import io.biplane.sql.operator.ExecContext;
@@ -370,7 +370,9 @@ final class QueryRunner {
         KvTransaction kv = new CountingTransaction(
                 attempt.locking().orElseGet(() -> connection.begin(attempt.options(!mayLock))),
                 bounds.resources(run.work()));
-        TxnRules rules = variables.rules(view.settings().defaultIsolation(), true, false).forStatement(compiled.locks());
+        TxnRules rules = variables
+                .rules(view.settings().defaultIsolation(), true, false)
+                .forStatement(compiled.locks());
         kv.setRules(plan.isWrite() && plan.hasPartitions() ? rules.acrossRegions() : rules);
         kv.setPriority(variables.priority());
         kv.setLockTimeout(variables.lockTimeoutNanos());

@@ -1,6 +1,5 @@
 package io.biplane.sql.typing;
 
-import io.biplane.sql.types.enums.EnumType;
 import io.biplane.sql.ast.Expr.BinaryOperator;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.error.SqlException;
@@ -22,6 +21,7 @@ import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.OperatorSignature;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.enums.EnumType;
 import io.biplane.sql.types.registry.Types;
 
 import java.util.ArrayList;
@@ -271,10 +271,14 @@ public final class Coercion {
         Scalar value = scalar;
         if (from == Kind.UNKNOWN) {
             value = settle(scalar, column.type(), position);
-            from = value.type().kind(); } else if (EnumType.within(to).isPresent() && scalar instanceof Scalar.Choice choice && isOfLiterals(choice)) {
+            from = value.type().kind();
+        } else if (EnumType.within(to).isPresent()
+                && scalar instanceof Scalar.Choice choice
+                && isOfLiterals(choice)) {
             return labels(choice, column.type(), position);
         }
-        Optional<Conversion> conversion = Types.conversion(from, to).filter(found -> found.context() != Conversion.Context.EXPLICIT);
+        Optional<Conversion> conversion = Types.conversion(from, to)
+                .filter(found -> found.context() != Conversion.Context.EXPLICIT);
         if (conversion.isEmpty()) {
             throw new SqlException(
                     SqlState.DATATYPE_MISMATCH,
@@ -289,18 +293,25 @@ public final class Coercion {
 
     private static boolean isOfLiterals(Scalar scalar) {
         return scalar instanceof Scalar.Choice choice
-                ? choice.results().stream().allMatch(Coercion::isOfLiterals) && isOfLiterals(choice.otherwise())
-                : scalar instanceof Scalar.Constant && scalar.type().kind() == Kind.STRING;
+                ? choice.results().stream().allMatch(Coercion::isOfLiterals)
+                        && isOfLiterals(choice.otherwise())
+                : (scalar instanceof Scalar.Constant || scalar instanceof Scalar.Parameter)
+                        && scalar.type().kind() == Kind.STRING;
     }
 
-    /** A CASE whose results are strings takes the type of the enum that it is assigned to, as in CockroachDB. */
+    /**
+     * A CASE whose results are strings takes the type of the enum that it is assigned to, as in
+     * CockroachDB.
+     */
     private Scalar labels(Scalar scalar, SqlType target, int position) {
         return scalar instanceof Scalar.Choice choice
                 ? new Scalar.Choice(
                         choice.conditions(),
-                        choice.results().stream().map(result -> labels(result, target, position)).toList(),
+                        choice.results().stream()
+                                .map(result -> labels(result, target, position))
+                                .toList(),
                         labels(choice.otherwise(), target, position))
-                : settle(scalar, target, position);
+                : cast(scalar, target, position, position);
     }
 
     /**

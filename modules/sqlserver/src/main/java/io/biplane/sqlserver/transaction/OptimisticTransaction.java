@@ -41,8 +41,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * One transaction: reads of one instant, buffered writes with locks on their keys, one batch to
@@ -840,10 +840,10 @@ final class OptimisticTransaction implements KvTransaction {
      * descriptor, takes effect in the present; a statement of its own never locks its writes.
      */
     private Timestamp commitTime() {
-        return fixed.orElseGet(
-                () -> locks.rules().keepsTimestamp() && (options.isImplicit() || writes.allMatch(locks::coversWrite))
-                        ? snapshot.readAt()
-                        : Timestamp.ZERO);
+        return fixed.orElseGet(() -> locks.rules().keepsTimestamp()
+                        && (options.isImplicit() || writes.allMatch(locks::coversWrite))
+                ? snapshot.readAt()
+                : Timestamp.ZERO);
     }
 
     private CommitResult onCommitted(BatchReply reply) {
