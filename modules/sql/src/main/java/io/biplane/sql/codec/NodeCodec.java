@@ -2,6 +2,7 @@ package io.biplane.sql.codec;
 
 import static io.biplane.sql.codec.Forms.form;
 
+import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.plan.KeyConstraint;
 import io.biplane.sql.plan.PlanNode;
 import io.biplane.sql.relation.Rel;
@@ -24,15 +25,10 @@ final class NodeCodec {
                     (scan, out) -> {
                         write(scan.constraint(), out.index(scan.index()));
                         out.maybeScalar(scan.filter())
-                                .flag(scan.isReverse())
-                                .maybe(scan.limit(), NodeCodec::write);
-                    },
-                    in -> new PlanNode.Scan(
-                            in.index(),
-                            constraint(in),
-                            in.maybeScalar(),
-                            in.flag(),
-                            in.maybe(NodeCodec::limit))),
+                                .flag(scan.isReverse()).maybe(scan.limit(), NodeCodec::write);
+ if (!scan.index().partitions().isEmpty()) { out.flag(scan.isMerged()); } },
+ in -> { StoredIndex index = in.index();
+ return new PlanNode.Scan(index, constraint(in), in.maybeScalar(), in.flag(), in.maybe(NodeCodec::limit), !index.partitions().isEmpty() && in.flag()); }),
             form(
                     3,
                     PlanNode.IndexJoin.class,

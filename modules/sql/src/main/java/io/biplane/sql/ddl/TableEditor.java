@@ -1,5 +1,8 @@
 package io.biplane.sql.ddl;
 
+import java.util.OptionalInt;
+import io.biplane.sql.catalog.Reference;
+import io.biplane.sql.ast.LocalityClause;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.invariant.InvariantViolation;
@@ -146,7 +149,7 @@ final class TableEditor {
                 table = ColumnRules.changed(table, set, session.settings());
             case TableChange.DropNotNull(Name column) -> dropNotNull(column);
             case TableChange.SetLocality set ->
-                table = Localities.applied(read, table, set.locality());
+                setLocality(set.locality());
             case TableChange.SetType set -> setType(set);
             case TableChange.DropConstraint drop -> {
                 Optional<IndexDescriptor> key = replacedKey()
@@ -227,6 +230,14 @@ final class TableEditor {
     /** The indexes and constraints that use the column go with it, as in PostgreSQL. */
     private void dropColumn(ColumnDescriptor column, Name name, boolean isCascade) {
         int ordinal = ordinal(column);
+        if (table.regionOrdinal().equals(OptionalInt.of(ordinal))) {
+            throw SqlError.of(
+                            SqlState.INVALID_COLUMN_REFERENCE,
+                            "cannot drop column " + column.name() + " as it is used to store the region in a REGIONAL BY ROW table")
+                    .at(name.position())
+                    .hint("Give the table another locality first.")
+                    .toException();
+        }
         if (table.isKeyColumn(ordinal)) {
             throw keyIsFixed("dropping a column of the primary key", name);
         }
@@ -361,6 +372,21 @@ final class TableEditor {
                 ? TypeChange.swapped(table, column)
                 : new TypeChange(table, set, ColumnObjects.of(objects()).type(set.type()))
                         .inPlace();
+    }
+
+    /** A foreign key that names an implicit region has no unique index without it. */
+    private void setLocality(LocalityClause clause) {
+        table = Localities.applied(read, table, clause);
+        for (Reference reference : Reference.to(catalog(), table)) {
+            if (!reference.isToPrimaryKey() && reference.uniqueIndex().isEmpty()) {
+                throw SqlError.of(
+                                SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+                                "cannot change the locality of table \"" + table.name() + "\" because foreign key \"" + reference.key().name() + "\" references its region column")
+                        .at(clause.position())
+                        .hint("Drop that constraint of table " + reference.child().name() + " first.")
+                        .toException();
+            }
+        }
     }
 
     private void checkUnusedByTtl(ColumnDescriptor column, String action, Name at) {

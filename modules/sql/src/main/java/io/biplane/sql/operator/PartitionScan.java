@@ -1,5 +1,8 @@
 package io.biplane.sql.operator;
 
+import java.util.stream.Stream;
+import java.util.Map;
+import java.util.Comparator;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.key.Key;
@@ -38,7 +41,7 @@ final class PartitionScan implements Operator {
                 ? Spans.prefixes(index, scan.constraint(), context.eval())
                 : new TreeSet<>();
         if (isPoints && index.isUniqueAcrossRegions()) {
-            return unique(index, keys, gateway, context);
+            return unique(scan, keys, gateway, context);
         }
         List<Span> spans =
                 isPoints ? List.of() : Spans.spans(index, scan.constraint(), context.eval());
@@ -55,13 +58,14 @@ final class PartitionScan implements Operator {
                                     .toList(),
                             context));
         }
-        return all;
-    }
+        return scan.isMerged() ? new PartitionMerge(scan, Stream.concat(all.near.stream(), all.far.stream()).toList()) : all;
+ }
 
     /** A value that the gateway's partition has is not looked for in the others. */
     private static Operator unique(
-            StoredIndex index, TreeSet<Key> keys, Optional<String> gateway, ExecContext context) {
-        TreeMap<Key, List<Key>> byValue = new TreeMap<>();
+            PlanNode.Scan scan, TreeSet<Key> keys, Optional<String> gateway, ExecContext context) { StoredIndex index = scan.index();
+ Comparator<Key> order = PartitionMerge.order(scan);
+ TreeMap<Key, List<Key>> byValue = new TreeMap<>(order);
         keys.forEach(key -> byValue.computeIfAbsent(
                         UniqueLookup.valueOf(index, key), _ -> new ArrayList<>())
                 .add(key));
@@ -75,7 +79,7 @@ final class PartitionScan implements Operator {
                         batches.hasNext() ? batches.next() : List.of(),
                         wanted -> ScanOperator.get(wanted, context))
                 .map(found -> new RowBatch(
-                        found.values().stream()
+                        found.entrySet().stream().sorted(Map.Entry.comparingByKey(order)).map(Map.Entry::getValue)
                                 .map(pair -> index.row(pair.key(), pair.value()))
                                 .toList(),
                         !batches.hasNext()));

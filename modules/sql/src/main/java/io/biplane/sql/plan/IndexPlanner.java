@@ -163,7 +163,7 @@ final class IndexPlanner {
     private static PlanNode.Scan scan(
             StoredIndex index, KeyConstraint constraint, List<Scalar> conditions) {
         return new PlanNode.Scan(
-                index, constraint, conjunction(conditions), false, Optional.empty());
+                index, constraint, conjunction(conditions), false, Optional.empty(), false);
     }
 
     private static Optional<Scalar> conjunction(List<Scalar> conditions) {
@@ -183,8 +183,7 @@ final class IndexPlanner {
                 scan.index(),
                 scan.constraint(),
                 scan.filter().map(counted),
-                scan.isReverse(),
-                scan.limit());
+                scan.isReverse(), scan.limit(), scan.isMerged());
     }
 
     private static boolean isHeld(StoredIndex index, List<Scalar> scalars) {

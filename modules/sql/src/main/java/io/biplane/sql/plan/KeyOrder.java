@@ -21,7 +21,7 @@ final class KeyOrder {
             return tryOrder(join.input(), keys)
                     .map(input -> new PlanNode.IndexJoin(input, join.table(), join.filter()));
         }
-        if (!(node instanceof PlanNode.Scan scan) || scan.spansRegions()) {
+        if (!(node instanceof PlanNode.Scan scan)) {
             return Optional.empty();
         }
         boolean isReverse = isReverse(scan, keys);
@@ -29,7 +29,7 @@ final class KeyOrder {
             return Optional.empty();
         }
         return Optional.of(new PlanNode.Scan(
-                scan.index(), scan.constraint(), scan.filter(), isReverse, scan.limit()));
+                scan.index(), scan.constraint(), scan.filter(), isReverse, scan.limit(), scan.spansRegions()));
     }
 
     /** The direction that the first column which is not fixed asks for. */
@@ -52,7 +52,8 @@ final class KeyOrder {
      */
     private static boolean isKeyOrder(PlanNode.Scan scan, List<SortKey> keys, boolean isReverse) {
         StoredIndex index = scan.index();
-        int next = 0;
+        // Partitions are merged by the columns after the region.
+ int next = scan.spansRegions() ? 1 : 0;
         for (SortKey key : keys) {
             if (isFixed(scan, key.index())) {
                 continue;
@@ -61,7 +62,7 @@ final class KeyOrder {
                 next++;
             }
             if (next == index.keyLength()) {
-                return index.isDistinct();
+                return index.isDistinct() && (!scan.spansRegions() || index.isUniqueAcrossRegions());
             }
             boolean isDownwards = index.isDescending(next) != isReverse;
             boolean areNullsAside =

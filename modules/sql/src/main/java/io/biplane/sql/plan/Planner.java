@@ -396,8 +396,7 @@ public final class Planner {
                     scan.index(),
                     scan.constraint(),
                     scan.filter(),
-                    scan.isReverse(),
-                    Optional.of(limit));
+                    scan.isReverse(), Optional.of(limit), scan.isMerged());
         }
         return node;
     }

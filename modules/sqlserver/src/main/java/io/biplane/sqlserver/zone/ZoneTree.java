@@ -212,20 +212,19 @@ public final class ZoneTree {
     private void addPartitions(
             TenantId tenant, TableDescriptor table, TreeMap<Key, ZoneConfig> starts) {
         StoredTable stored = new StoredTable(TenantKeys.prefix(tenant), table);
-        for (StoredIndex index : Stream.concat(
-                        Stream.of(stored.primary()), stored.secondary().stream())
-                .toList()) {
-            Map.Entry<Key, ZoneConfig> ofIndex = starts.floorEntry(index.prefix());
-            for (Partition partition : index.partitions()) {
-                starts.put(
-                        partition.equals(index.partitions().getFirst())
-                                ? ofIndex.getKey()
-                                : partition.prefix(),
-                        ofIndex.getValue()
-                                .with(RegionZones.of(
-                                        catalog.regions(table.databaseId()).orElseThrow(),
-                                        partition.region().label())));
-            }
+        addPartitions(stored.primary(), rowsOf(table.id()), starts);
+        for (int i = 0; i < table.indexes().size(); i++) {
+            addPartitions(stored.secondary().get(i), new ZoneId(table.id(), table.indexes().get(i).id()), starts);
+        }
+    }
+
+    private void addPartitions(StoredIndex index, ZoneId zone, TreeMap<Key, ZoneConfig> starts) {
+        ZoneConfig byHand = zones.getOrDefault(ZoneId.of(zone.object()), ZoneConfig.EMPTY).with(own(zone));
+        for (Partition partition : index.partitions()) {
+            ZoneConfig home = RegionZones.of(catalog.regions(index.table().databaseId()).orElseThrow(), partition.region().label());
+            starts.put(
+                    partition.equals(index.partitions().getFirst()) ? starts.floorKey(index.prefix()) : partition.prefix(),
+                    resolved(zone).with(home).with(byHand));
         }
     }
 
