@@ -103,7 +103,8 @@ class RegionalByRowTest {
                 remoteTrips("SELECT n FROM u LIMIT 2"),
                 remoteTrips("SELECT id FROM u WHERE email = 'far'"),
                 remoteTrips("SELECT id FROM u WHERE email = 'nobody'"),
-                remoteTrips("SELECT id FROM u WHERE email > 'e'"), remoteTrips("SELECT id FROM u ORDER BY id LIMIT 2"));
+                remoteTrips("SELECT id FROM u WHERE email > 'e'"),
+                remoteTrips("SELECT id FROM u ORDER BY id LIMIT 2"));
         assertThat(trips).containsExactly(0L, 1L, 1L, 0L, 0L, 0L, 0L, 1L, 1L, 1L, 1L);
 
         test.rows(

@@ -25,10 +25,22 @@ final class NodeCodec {
                     (scan, out) -> {
                         write(scan.constraint(), out.index(scan.index()));
                         out.maybeScalar(scan.filter())
-                                .flag(scan.isReverse()).maybe(scan.limit(), NodeCodec::write);
- if (!scan.index().partitions().isEmpty()) { out.flag(scan.isMerged()); } },
- in -> { StoredIndex index = in.index();
- return new PlanNode.Scan(index, constraint(in), in.maybeScalar(), in.flag(), in.maybe(NodeCodec::limit), !index.partitions().isEmpty() && in.flag()); }),
+                                .flag(scan.isReverse())
+                                .maybe(scan.limit(), NodeCodec::write);
+                        if (!scan.index().partitions().isEmpty()) {
+                            out.flag(scan.isMerged());
+                        }
+                    },
+                    in -> {
+                        StoredIndex index = in.index();
+                        return new PlanNode.Scan(
+                                index,
+                                constraint(in),
+                                in.maybeScalar(),
+                                in.flag(),
+                                in.maybe(NodeCodec::limit),
+                                !index.partitions().isEmpty() && in.flag());
+                    }),
             form(
                     3,
                     PlanNode.IndexJoin.class,

@@ -1,11 +1,9 @@
 package io.biplane.sql.ddl;
 
-import java.util.OptionalInt;
-import io.biplane.sql.catalog.Reference;
-import io.biplane.sql.ast.LocalityClause;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.sql.ast.LocalityClause;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.ast.TableChange.Action;
@@ -19,6 +17,7 @@ import io.biplane.sql.catalog.Constraints;
 import io.biplane.sql.catalog.ElementState;
 import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.PendingChange;
+import io.biplane.sql.catalog.Reference;
 import io.biplane.sql.catalog.RowTtl;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
@@ -32,6 +31,7 @@ import org.jspecify.annotations.NullMarked;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -148,8 +148,7 @@ final class TableEditor {
             case TableChange.SetProperty set ->
                 table = ColumnRules.changed(table, set, session.settings());
             case TableChange.DropNotNull(Name column) -> dropNotNull(column);
-            case TableChange.SetLocality set ->
-                setLocality(set.locality());
+            case TableChange.SetLocality set -> setLocality(set.locality());
             case TableChange.SetType set -> setType(set);
             case TableChange.DropConstraint drop -> {
                 Optional<IndexDescriptor> key = replacedKey()
@@ -233,7 +232,8 @@ final class TableEditor {
         if (table.regionOrdinal().equals(OptionalInt.of(ordinal))) {
             throw SqlError.of(
                             SqlState.INVALID_COLUMN_REFERENCE,
-                            "cannot drop column " + column.name() + " as it is used to store the region in a REGIONAL BY ROW table")
+                            "cannot drop column " + column.name()
+                                    + " as it is used to store the region in a REGIONAL BY ROW table")
                     .at(name.position())
                     .hint("Give the table another locality first.")
                     .toException();
@@ -381,9 +381,13 @@ final class TableEditor {
             if (!reference.isToPrimaryKey() && reference.uniqueIndex().isEmpty()) {
                 throw SqlError.of(
                                 SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-                                "cannot change the locality of table \"" + table.name() + "\" because foreign key \"" + reference.key().name() + "\" references its region column")
+                                "cannot change the locality of table \"" + table.name()
+                                        + "\" because foreign key \""
+                                        + reference.key().name()
+                                        + "\" references its region column")
                         .at(clause.position())
-                        .hint("Drop that constraint of table " + reference.child().name() + " first.")
+                        .hint("Drop that constraint of table "
+                                + reference.child().name() + " first.")
                         .toException();
             }
         }

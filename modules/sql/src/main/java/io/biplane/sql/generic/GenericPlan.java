@@ -55,7 +55,8 @@ public final class GenericPlan {
                         with(scan.constraint(), values),
                         scan.filter().map(filter -> with(filter, values)),
                         scan.isReverse(),
-                        scan.limit(), scan.isMerged()),
+                        scan.limit(),
+                        scan.isMerged()),
                 get.columns());
     }
 

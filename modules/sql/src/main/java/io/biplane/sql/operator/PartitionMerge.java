@@ -1,16 +1,18 @@
 package io.biplane.sql.operator;
 
-import java.util.Optional;
-import java.util.List;
-import java.util.Comparator;
-import java.util.ArrayList;
-import java.util.ArrayDeque;
-import io.biplane.sql.plan.PlanNode;
-import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.key.Key;
+import io.biplane.sql.catalog.StoredIndex;
+import io.biplane.sql.plan.PlanNode;
+
 import org.jspecify.annotations.NullMarked;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Merges the partitions of an index in the order of the key columns after the region. It reads them
@@ -36,7 +38,9 @@ final class PartitionMerge implements Operator {
         Promise<?> fill() {
             return rows.next().then(batch -> {
                 isExhausted = batch.isLast();
-                batch.rows().forEach(row -> read.add(new Entry(UniqueLookup.valueOf(index, index.key(row)), row)));
+                batch.rows()
+                        .forEach(row -> read.add(
+                                new Entry(UniqueLookup.valueOf(index, index.key(row)), row)));
             });
         }
     }
@@ -57,7 +61,10 @@ final class PartitionMerge implements Operator {
 
     @Override
     public Promise<RowBatch> next() {
-        List<Promise<?>> reads = inputs.stream().filter(Input::needsRows).<Promise<?>>map(Input::fill).toList();
+        List<Promise<?>> reads = inputs.stream()
+                .filter(Input::needsRows)
+                .<Promise<?>>map(Input::fill)
+                .toList();
         reads.forEach(read -> read.ignoreFailure("the first failure ends the scan"));
         return Async.each(reads, read -> read).map(_ -> merged());
     }

@@ -1,8 +1,5 @@
 package io.biplane.sql.operator;
 
-import java.util.stream.Stream;
-import java.util.Map;
-import java.util.Comparator;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.key.Key;
@@ -14,12 +11,15 @@ import io.biplane.sql.plan.PlanNode;
 import org.jspecify.annotations.NullMarked;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /**
  * Reads several partitions of an index: first that of the gateway's region, and then the others
@@ -58,14 +58,18 @@ final class PartitionScan implements Operator {
                                     .toList(),
                             context));
         }
-        return scan.isMerged() ? new PartitionMerge(scan, Stream.concat(all.near.stream(), all.far.stream()).toList()) : all;
- }
+        return scan.isMerged()
+                ? new PartitionMerge(
+                        scan, Stream.concat(all.near.stream(), all.far.stream()).toList())
+                : all;
+    }
 
     /** A value that the gateway's partition has is not looked for in the others. */
     private static Operator unique(
-            PlanNode.Scan scan, TreeSet<Key> keys, Optional<String> gateway, ExecContext context) { StoredIndex index = scan.index();
- Comparator<Key> order = PartitionMerge.order(scan);
- TreeMap<Key, List<Key>> byValue = new TreeMap<>(order);
+            PlanNode.Scan scan, TreeSet<Key> keys, Optional<String> gateway, ExecContext context) {
+        StoredIndex index = scan.index();
+        Comparator<Key> order = PartitionMerge.order(scan);
+        TreeMap<Key, List<Key>> byValue = new TreeMap<>(order);
         keys.forEach(key -> byValue.computeIfAbsent(
                         UniqueLookup.valueOf(index, key), _ -> new ArrayList<>())
                 .add(key));
@@ -79,7 +83,9 @@ final class PartitionScan implements Operator {
                         batches.hasNext() ? batches.next() : List.of(),
                         wanted -> ScanOperator.get(wanted, context))
                 .map(found -> new RowBatch(
-                        found.entrySet().stream().sorted(Map.Entry.comparingByKey(order)).map(Map.Entry::getValue)
+                        found.entrySet().stream()
+                                .sorted(Map.Entry.comparingByKey(order))
+                                .map(Map.Entry::getValue)
                                 .map(pair -> index.row(pair.key(), pair.value()))
                                 .toList(),
                         !batches.hasNext()));

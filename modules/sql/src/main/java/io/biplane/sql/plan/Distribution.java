@@ -136,7 +136,9 @@ public record Distribution(Advice advice, List<Fragment> fragments) {
      */
     private static boolean isPipeline(PlanNode node) {
         if (node instanceof PlanNode.Scan scan) {
-            return scan.limit().isEmpty() && !scan.isMerged() && !scan.constraint().isPoints(scan.index().keyLength());
+            return scan.limit().isEmpty()
+                    && !scan.isMerged()
+                    && !scan.constraint().isPoints(scan.index().keyLength());
         }
         if (node instanceof PlanNode.Filter filter) {
             return isPipeline(filter.input());

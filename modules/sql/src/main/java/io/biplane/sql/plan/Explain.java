@@ -252,7 +252,9 @@ public final class Explain {
         add(depth, "table: " + table + (isPrimary ? "" : "@" + scan.index().name()));
         boolean isCut = scan.constraint().isAll() && scan.limit().isPresent();
         add(depth, "spans: " + (isCut ? "LIMITED SCAN" : scan.constraint().text()));
-        if (scan.isMerged()) { add(depth, "partitions merged"); } else if (scan.spansRegions() && !scan.constraint().isAll()) {
+        if (scan.isMerged()) {
+            add(depth, "partitions merged");
+        } else if (scan.spansRegions() && !scan.constraint().isAll()) {
             add(depth, "locality optimized");
         }
         scan.filter().ifPresent(f -> add(depth, "filter: " + Scalars.text(f)));

@@ -183,7 +183,9 @@ final class IndexPlanner {
                 scan.index(),
                 scan.constraint(),
                 scan.filter().map(counted),
-                scan.isReverse(), scan.limit(), scan.isMerged());
+                scan.isReverse(),
+                scan.limit(),
+                scan.isMerged());
     }
 
     private static boolean isHeld(StoredIndex index, List<Scalar> scalars) {

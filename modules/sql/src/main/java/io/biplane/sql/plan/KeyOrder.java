@@ -29,7 +29,12 @@ final class KeyOrder {
             return Optional.empty();
         }
         return Optional.of(new PlanNode.Scan(
-                scan.index(), scan.constraint(), scan.filter(), isReverse, scan.limit(), scan.spansRegions()));
+                scan.index(),
+                scan.constraint(),
+                scan.filter(),
+                isReverse,
+                scan.limit(),
+                scan.spansRegions()));
     }
 
     /** The direction that the first column which is not fixed asks for. */
@@ -53,7 +58,7 @@ final class KeyOrder {
     private static boolean isKeyOrder(PlanNode.Scan scan, List<SortKey> keys, boolean isReverse) {
         StoredIndex index = scan.index();
         // Partitions are merged by the columns after the region.
- int next = scan.spansRegions() ? 1 : 0;
+        int next = scan.spansRegions() ? 1 : 0;
         for (SortKey key : keys) {
             if (isFixed(scan, key.index())) {
                 continue;
@@ -62,7 +67,8 @@ final class KeyOrder {
                 next++;
             }
             if (next == index.keyLength()) {
-                return index.isDistinct() && (!scan.spansRegions() || index.isUniqueAcrossRegions());
+                return index.isDistinct()
+                        && (!scan.spansRegions() || index.isUniqueAcrossRegions());
             }
             boolean isDownwards = index.isDescending(next) != isReverse;
             boolean areNullsAside =

@@ -25,15 +25,20 @@ public sealed interface PlanNode {
      *
      * @param filter what the constraint does not cover
      * @param limit most rows needed, if known and nothing filters; computed at execution
-     * @param isMerged whether the rows of several partitions come in the order of the key columns after the region
+     * @param isMerged whether the rows of several partitions come in the order of the key columns
+     *     after the region
      */
     record Scan(
             StoredIndex index,
             KeyConstraint constraint,
             Optional<Scalar> filter,
-            boolean isReverse, Optional<Limit> limit, boolean isMerged)
+            boolean isReverse,
+            Optional<Limit> limit,
+            boolean isMerged)
             implements PlanNode {
-        /** Whether it may read several partitions. Its rows then come in no order, unless merged. */
+        /**
+         * Whether it may read several partitions. Its rows then come in no order, unless merged.
+         */
         public boolean spansRegions() {
             return !index.partitions().isEmpty() && !constraint.fixesFirst();
         }

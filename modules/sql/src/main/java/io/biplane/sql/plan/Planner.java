@@ -396,7 +396,9 @@ public final class Planner {
                     scan.index(),
                     scan.constraint(),
                     scan.filter(),
-                    scan.isReverse(), Optional.of(limit), scan.isMerged());
+                    scan.isReverse(),
+                    Optional.of(limit),
+                    scan.isMerged());
         }
         return node;
     }

@@ -214,16 +214,24 @@ public final class ZoneTree {
         StoredTable stored = new StoredTable(TenantKeys.prefix(tenant), table);
         addPartitions(stored.primary(), rowsOf(table.id()), starts);
         for (int i = 0; i < table.indexes().size(); i++) {
-            addPartitions(stored.secondary().get(i), new ZoneId(table.id(), table.indexes().get(i).id()), starts);
+            addPartitions(
+                    stored.secondary().get(i),
+                    new ZoneId(table.id(), table.indexes().get(i).id()),
+                    starts);
         }
     }
 
     private void addPartitions(StoredIndex index, ZoneId zone, TreeMap<Key, ZoneConfig> starts) {
-        ZoneConfig byHand = zones.getOrDefault(ZoneId.of(zone.object()), ZoneConfig.EMPTY).with(own(zone));
+        ZoneConfig byHand =
+                zones.getOrDefault(ZoneId.of(zone.object()), ZoneConfig.EMPTY).with(own(zone));
         for (Partition partition : index.partitions()) {
-            ZoneConfig home = RegionZones.of(catalog.regions(index.table().databaseId()).orElseThrow(), partition.region().label());
+            ZoneConfig home = RegionZones.of(
+                    catalog.regions(index.table().databaseId()).orElseThrow(),
+                    partition.region().label());
             starts.put(
-                    partition.equals(index.partitions().getFirst()) ? starts.floorKey(index.prefix()) : partition.prefix(),
+                    partition.equals(index.partitions().getFirst())
+                            ? starts.floorKey(index.prefix())
+                            : partition.prefix(),
                     resolved(zone).with(home).with(byHand));
         }
     }
