@@ -181,9 +181,10 @@ public final class ShortSummary {
             LostQuorums.of(variant)
                     .ifPresent(text ->
                             all.add(new Ranked(true, Long.MAX_VALUE, prefix(variant) + text)));
+            // Ranked as the longest outage: its many small ones would push it off the screen.
             LostQuorums.ofSystemData(variant)
                     .forEach(text ->
-                            all.add(new Ranked(true, Long.MAX_VALUE, prefix(variant) + text)));
+                            all.add(new Ranked(false, Long.MAX_VALUE, prefix(variant) + text)));
             for (ErrorTotal error : variant.traffic().errors()) {
                 all.add(new Ranked(true, error.count(), prefix(variant) + error.line()));
             }

@@ -93,7 +93,9 @@ class SummaryCausesTest {
                 horizon: 55s
                 """;
         assertThat(summary(run(scenario.formatted("SELECT 1"))))
-                .contains("main.kv/1 kept its quorum, but main.system did not", "sql_instances");
+                .contains(
+                        "OUTAGES AND ERRORS main.kv/1 kept its quorum, but main.system did not",
+                        "sql_instances");
 
         String spread =
                 "ALTER DATABASE system CONFIGURE ZONE USING num_replicas = 3, constraints = '[]'";
