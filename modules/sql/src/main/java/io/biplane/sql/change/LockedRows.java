@@ -13,6 +13,7 @@ import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Gatherers;
 
@@ -49,7 +50,7 @@ final class LockedRows {
     private Promise<Map<Key, ScanPage.Pair>> lock(List<Key> wanted) {
         StoredIndex index = values.index();
         if (index.equals(table.primary())) {
-            return values.find(wanted, keys -> transaction.get(keys, lock));
+            return values.find(wanted, this::locked);
         }
         return values.find(wanted, transaction::get)
                 .flatMap(entries -> UniqueValues.exact(table.primary())
@@ -58,6 +59,10 @@ final class LockedRows {
                                         .map(entry ->
                                                 table.key(index.row(entry.key(), entry.value())))
                                         .toList(),
-                                keys -> transaction.get(keys, lock)));
+                                this::locked));
+    }
+
+    private Promise<List<Optional<byte[]>>> locked(List<Key> keys) {
+        return transaction.get(keys, lock);
     }
 }

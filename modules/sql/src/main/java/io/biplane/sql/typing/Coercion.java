@@ -296,7 +296,7 @@ public final class Coercion {
                 ? choice.results().stream().allMatch(Coercion::isOfLiterals)
                         && isOfLiterals(choice.otherwise())
                 : (scalar instanceof Scalar.Constant || scalar instanceof Scalar.Parameter)
-                        && scalar.type().kind() == Kind.STRING;
+                        && isText(scalar.type().kind());
     }
 
     /**
