@@ -79,6 +79,28 @@ class MovingClientsTest {
                 .isGreaterThan(60 * SECOND);
     }
 
+    /** Until its first health checks, the standby's balancer also names the spare machines. */
+    @Test
+    void when_aMovedClientFailsToConnect_then_itsBackoffStartsAgain(@TempDir Path folder)
+            throws Exception {
+        VariantResult result = run("""
+                scenario: clients move after a long backoff
+                clusters:
+                  east: { nodes: 1, storage: heap }
+                  west: { nodes: 1, spare_nodes: 2, storage: heap }
+                streams: { dr: { from: east.main, to: west.main } }
+                load: { kv: { cluster: east, workload: kv, clients: 4, rate: 8/s } }
+                timeline:
+                  - { at: 17s, kill: east.n1 }
+                  - { at: 22s, id: switch, failover: dr }
+                horizon: 29s
+                expect:
+                  after switch: { kv.max: < 1s }
+                """, folder);
+
+        assertThat(result.verdict()).as("%s", result.findings()).isEqualTo(RunVerdict.PASSED);
+    }
+
     /** No key is written twice, so the final reads show each loss. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

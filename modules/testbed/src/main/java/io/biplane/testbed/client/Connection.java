@@ -146,11 +146,12 @@ final class Connection {
         isHeld = held;
     }
 
-    /** Later attempts go to another cluster. */
+    /** Later attempts go to another cluster, without the backoff that the old one caused. */
     void moveTo(ClientConfig moved) {
         config = moved;
         isHeld = false;
         redirect = Optional.empty();
+        pause.reset();
     }
 
     void redirect(SqlClient.Redirect changed) {
