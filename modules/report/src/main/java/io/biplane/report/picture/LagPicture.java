@@ -108,7 +108,7 @@ public final class LagPicture {
         leg.failover().flatMap(StreamCourse.Failover::completion).ifPresent(done -> {
             String words = "ready at " + Durations.seconds(done.atNanos());
             double x = axis.x(done.atNanos()) + 6;
-            if (x + Lettering.SMALL.width(words) <= axis.right()) {
+            if (x + Lettering.SMALL.widthInAnyFont(words) <= axis.width()) {
                 svg.label(x, y + 13, words, Lettering.SMALL);
             }
         });
@@ -121,7 +121,7 @@ public final class LagPicture {
             failover.completion().filter(done -> !done.lostWrites().isEmpty()).ifPresent(done -> {
                 long untilNanos =
                         done.lostWrites().get(done.lostWrites().size() - 1).acknowledgedAtNanos();
-                bar(
+                measure(
                         untilNanos - done.rpoNanos(),
                         untilNanos,
                         y,
@@ -129,7 +129,7 @@ public final class LagPicture {
                         done.lostWrites().size() + " in " + Durations.rounded(done.rpoNanos()));
             });
             failover.outage()
-                    .ifPresent(outage -> bar(
+                    .ifPresent(outage -> measure(
                             outage.fromNanos(),
                             outage.untilNanos(),
                             y + LANE,
@@ -142,7 +142,22 @@ public final class LagPicture {
         svg.label(8, y + 13, Svg.cut(words, axis.left() - 12, Lettering.PALE), Lettering.PALE);
     }
 
-    private void bar(long fromNanos, long untilNanos, double y, String colour, String words) {
+    /** A bar whose label stands beside it if it does not fit inside. */
+    private void measure(long fromNanos, long untilNanos, double y, String colour, String words) {
+        if (bar(fromNanos, untilNanos, y, colour, words)) {
+            return;
+        }
+        Lettering lettering = Lettering.SMALL.in(colour);
+        double after = axis.x(untilNanos) + 5;
+        if (after + lettering.widthInAnyFont(words) <= axis.right()) {
+            svg.labelWhereFree(after, y + 14, words, lettering);
+        } else {
+            svg.labelWhereFree(axis.x(fromNanos) - 4, y + 14, words, lettering.ending());
+        }
+    }
+
+    /** Returns whether the label fits inside. */
+    private boolean bar(long fromNanos, long untilNanos, double y, String colour, String words) {
         double x = axis.x(fromNanos);
         double width = Math.max(2, axis.x(untilNanos) - x);
         svg.rect(
@@ -152,8 +167,10 @@ public final class LagPicture {
                 LANE - 4,
                 "fill=\"" + colour + "\"",
                 words + ", " + TimeAxis.seconds(fromNanos) + " to " + TimeAxis.seconds(untilNanos));
-        if (Lettering.SMALL.width(words) + 6 <= width) {
+        boolean fits = Lettering.SMALL.widthInAnyFont(words) + 4 <= width;
+        if (fits) {
             svg.label(x + 3, y + 14, words, Lettering.SMALL.in("#ffffff"));
         }
+        return fits;
     }
 }

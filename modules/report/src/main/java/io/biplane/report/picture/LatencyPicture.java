@@ -108,10 +108,13 @@ public final class LatencyPicture extends OperationPanels {
                 13,
                 "fill=\"#fff5f9\" stroke=\"" + Dots.FAIL + "\" stroke-width=\"0.8\"",
                 ClientOutages.words(silence) + ", from " + TimeAxis.seconds(silence.fromNanos()));
-        Lettering lettering = Lettering.SMALL.in("#a30664");
+        Lettering lettering = Lettering.SMALL.in("#a30664").onLines();
         String words = ClientOutages.words(silence);
         // In a row of its own: error marks stand in the box and on both sides of it.
-        svg.labelWhereFree(
-                Math.min(from, axis.right() - lettering.width(words)), y + 24, words, lettering);
+        if (from + lettering.widthInAnyFont(words) <= axis.right()) {
+            svg.labelWhereFree(from, y + 24, words, lettering);
+        } else {
+            svg.labelWhereFree(axis.right(), y + 24, words, lettering.ending());
+        }
     }
 }

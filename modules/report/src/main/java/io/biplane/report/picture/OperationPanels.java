@@ -78,7 +78,7 @@ abstract class OperationPanels {
             double width = axis.left() - 56;
             double y = top + 12;
             String whole = operation.load() + " " + operation.operation();
-            if (Lettering.BOLD.width(whole) <= width) {
+            if (Lettering.BOLD.widthInAnyFont(whole) <= width) {
                 name(y, whole, width, Lettering.BOLD);
             } else {
                 name(y, operation.load(), width, Lettering.BOLD);

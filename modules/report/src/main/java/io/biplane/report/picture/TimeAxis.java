@@ -177,9 +177,9 @@ public final class TimeAxis {
         for (FaultWindow fault : lastingFirst) {
             String label = Svg.cut(fault.label(), right, lettering);
             double x = Math.max(0, Math.min(x(fault.fromNanos()), right - lettering.width(label)));
-            // Without Helvetica the label is up to a fifth wider, and must grow away from the edge.
+            // In a wider font the label must grow away from the edge.
             double length = lettering.width(label);
-            boolean isAtEdge = x + 1.2 * length > width();
+            boolean isAtEdge = x + lettering.widthInAnyFont(label) > width();
             double anchor = isAtEdge ? x + length : x;
             Lettering aligned = isAtEdge ? lettering.ending() : lettering;
             int row = 0;

@@ -76,6 +76,11 @@ public record Lettering(double size, boolean bold, String colour, Anchor anchor,
         return LetterWidths.of(words, bold) * size;
     }
 
+    /** The room that words may take without Helvetica: other fonts are up to a fifth wider. */
+    public double widthInAnyFont(String words) {
+        return 1.2 * width(words);
+    }
+
     /** The room around words whose base line is at {@code y}. */
     Box box(double x, double y, String words) {
         double width = width(words);
