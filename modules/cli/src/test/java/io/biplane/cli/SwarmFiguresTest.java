@@ -134,7 +134,8 @@ class SwarmFiguresTest {
                 1);
         assertThat(folder.resolve("store/latest/junit.xml"))
                 .content()
-                .contains("rows were # [statement=VALUES(7)]\"");
+                .contains(" [statement=VALUES(7)]\"")
+                .doesNotContain("rows were #");
         assertThat(folder.resolve("store/latest/summary.html"))
                 .content()
                 .contains(", with statement=VALUES(7)</td>");

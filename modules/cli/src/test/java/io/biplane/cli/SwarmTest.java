@@ -686,7 +686,8 @@ class SwarmTest {
         assertThat(run(looking, gate)).as(looking.out()).isZero();
         assertThat(looking.out())
                 .contains("with seed 1: found by no_lost_writes(kv)")
-                .contains("with seed 1: found by n# serves r# at #, but a write at # was");
+                .contains("with seed 1: found by an invariant of the cluster")
+                .doesNotContain("n# serves");
         assertThat(files("a").get("summary.json")).contains("\"found_by\"");
         assertThat(files("a").get("summary.html"))
                 .contains("found by an invariant of the cluster")

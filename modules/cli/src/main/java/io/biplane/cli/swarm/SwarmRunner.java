@@ -8,6 +8,7 @@ import io.biplane.clustered.lease.Leases;
 import io.biplane.clustered.message.ToWorker;
 import io.biplane.report.console.Annotations;
 import io.biplane.report.console.SwarmConsole;
+import io.biplane.report.swarm.FailureWords;
 import io.biplane.report.swarm.SwarmFiles;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.api.ScenarioEngine;
@@ -15,7 +16,6 @@ import io.biplane.runner.api.ShellWord;
 import io.biplane.runner.swarm.Floors;
 import io.biplane.runner.swarm.Swarm;
 import io.biplane.runner.swarm.SwarmRun;
-import io.biplane.runner.sweep.FailureClass;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Lineage;
@@ -318,7 +318,7 @@ final class SwarmRunner {
         classBudget
                 .spentBy()
                 .filter(failure -> watch.runs.size() < orders.count())
-                .ifPresent(this::tellSpent);
+                .ifPresent(failure -> tellSpent(FailureWords.of(failure, List.of())));
         return leases;
     }
 
@@ -328,7 +328,7 @@ final class SwarmRunner {
         return orders.job(number, job.drawsOf());
     }
 
-    private void tellSpent(FailureClass failure) {
+    private void tellSpent(String failure) {
         environment.tell("--class-budget " + flags.classBudget()
                 + " is used up, and no more runs are made: " + failure);
     }

@@ -1,5 +1,6 @@
 package io.biplane.report.console;
 
+import io.biplane.report.swarm.FailureWords;
 import io.biplane.runner.swarm.BuggifyCoverage;
 import io.biplane.runner.swarm.ChangeCoverage;
 import io.biplane.runner.swarm.Floors;
@@ -51,7 +52,7 @@ public final class SwarmConsole {
         if (!options.rows() || run.verdict() == SwarmRun.Verdict.HELD) {
             return;
         }
-        String what = run.failureWords().or(run::undecided).orElse("");
+        String what = FailureWords.worstOf(run).or(run::undecided).orElse("");
         line(options.style()
                 .plain(Rows.format(
                                 "%-8s %s seed %d  %s%s",
@@ -128,7 +129,8 @@ public final class SwarmConsole {
         if (!swarm.canaries().isEmpty()) {
             block("CANARIES   passing runs with an injected violation, which must fail");
             swarm.canaries()
-                    .forEach(canary -> line("    " + options.style().plain(canary.words())));
+                    .forEach(canary ->
+                            line("    " + options.style().plain(FailureWords.of(canary))));
         }
         if (!swarm.failures().isEmpty()) {
             block("BROKEN");
@@ -156,7 +158,7 @@ public final class SwarmConsole {
     }
 
     private void failure(Swarm swarm, FailureClass failure, List<SwarmRun> runs) {
-        line("    " + options.style().bad(options.style().plain(failure.toString())));
+        line("    " + options.style().bad(options.style().plain(FailureWords.of(failure, runs))));
         swarm.byFile(runs).forEach(own -> ofOneFile(swarm, own));
     }
 
@@ -171,7 +173,9 @@ public final class SwarmConsole {
                 + (runs.size() > SEEDS_NAMED_MAX ? ", …" : ""));
         Swarm.alsoBroken(runs)
                 .forEach((failure, count) -> line("        "
-                        + options.style().plain("also failed, in " + count + ": " + failure)));
+                        + options.style()
+                                .plain("also failed, in " + count + ": "
+                                        + FailureWords.of(failure, runs))));
         line("        " + options.style().plain(swarm.file(first).replayCommand(first)));
     }
 

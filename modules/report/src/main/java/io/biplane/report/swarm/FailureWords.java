@@ -9,14 +9,15 @@ import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Describes a class of failures without its template, which has {@code #} in place of values. */
 @NullMarked
-final class FailureWords {
+public final class FailureWords {
     private FailureWords() {}
 
     /** A template is replaced by the message of the first of some runs that has one. */
-    static String of(FailureClass failure, List<SwarmRun> runs) {
+    public static String of(FailureClass failure, List<SwarmRun> runs) {
         if (!isTemplate(failure)) {
             return failure.toString();
         }
@@ -30,8 +31,23 @@ final class FailureWords {
                 .orElse(name(failure));
     }
 
+    /** A template is replaced by the run's own message. */
+    public static String of(FailureClass failure, SeedRun run) {
+        return isTemplate(failure)
+                ? message(failure, run).orElse(name(failure))
+                : failure.toString();
+    }
+
+    /** The worst failure of a run, and the variants that have it. */
+    public static Optional<String> worstOf(SwarmRun run) {
+        String variants = run.brokenVariants().stream()
+                .map(label -> " [" + label + "]")
+                .collect(Collectors.joining());
+        return run.failure().map(worst -> of(worst, run.run().orElseThrow()) + variants);
+    }
+
     /** A canary keeps no message, so its failure is only named. */
-    static String of(CanaryRun canary) {
+    public static String of(CanaryRun canary) {
         return canary.words(failure -> isTemplate(failure) ? name(failure) : failure.toString());
     }
 

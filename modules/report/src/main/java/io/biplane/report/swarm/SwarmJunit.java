@@ -109,9 +109,10 @@ final class SwarmJunit {
             return;
         }
         if (hasFailed(run)) {
-            String detail = run.failureWords().orElse("diverged in another process")
+            String detail = FailureWords.worstOf(run).orElse("diverged in another process")
                     + run.lesserFailures().stream()
-                            .map(other -> "; " + other)
+                            .map(other ->
+                                    "; " + FailureWords.of(other, run.run().orElseThrow()))
                             .collect(Collectors.joining());
             String replay = file.replayCommand(run);
             failure(replay + ": " + detail, detail + "\n" + replay);

@@ -14,7 +14,6 @@ import io.biplane.testbed.result.Outcome;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -147,14 +146,6 @@ public record SwarmRun(
                 .flatMap(known -> failure().stream().flatMap(known::variantsWith))
                 .filter(label -> !label.isEmpty())
                 .toList();
-    }
-
-    /** The worst thing that was broken, and in which variants, in words. */
-    public Optional<String> failureWords() {
-        String where = brokenVariants().stream()
-                .map(label -> " [" + label + "]")
-                .collect(Collectors.joining());
-        return failure().map(worst -> worst + where);
     }
 
     /** The first check or bound that is undecided, and why; empty unless it has run out so. */
