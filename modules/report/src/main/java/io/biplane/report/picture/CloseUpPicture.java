@@ -135,7 +135,7 @@ public final class CloseUpPicture {
                 svg.labelWhereFree(TimeAxis.LEFT - 6, y(ms) + 4, label, Lettering.SMALL.ending());
             }
         }
-        svg.label(8, TOP + 30, "each operation,", Lettering.PALE);
+        svg.label(8, TOP + 30, "latency,", Lettering.PALE);
         svg.label(8, TOP + 44, "from due time", Lettering.PALE);
     }
 

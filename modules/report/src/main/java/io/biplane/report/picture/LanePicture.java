@@ -87,7 +87,17 @@ public final class LanePicture {
             reached = segment.untilNanos();
         }
         gapLabel(lane, reached, axis.endNanos(), y);
-        lane.segments().forEach(segment -> name(segment, y));
+        reached = 0;
+        double free = 0;
+        for (Lane.Segment segment : lane.segments()) {
+            if (isGap(lane, reached, segment.fromNanos())) {
+                free = axis.x(reached)
+                        + 6
+                        + GAP.widthInAnyFont(length(segment.fromNanos() - reached));
+            }
+            name(segment, free, y);
+            reached = segment.untilNanos();
+        }
     }
 
     private static boolean isGap(Lane lane, long from, long until) {
@@ -121,9 +131,9 @@ public final class LanePicture {
     }
 
     /** The holder's name, at the head of its segment or behind the label that stands there. */
-    private void name(Lane.Segment segment, double y) {
+    private void name(Lane.Segment segment, double free, double y) {
         double until = axis.x(segment.untilNanos()) - HOLDER.width(segment.value());
-        for (double x = axis.x(segment.fromNanos()) + 5; x < until; x += 12) {
+        for (double x = Math.max(free, axis.x(segment.fromNanos()) + 5); x < until; x += 12) {
             if (svg.labelWhereFree(x, y + 12.5, segment.value(), HOLDER)) {
                 return;
             }

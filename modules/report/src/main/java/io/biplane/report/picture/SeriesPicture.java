@@ -105,7 +105,10 @@ public final class SeriesPicture {
         Lettering small = Lettering.SMALL;
         svg.label(TimeAxis.LEFT - 6, y + 12, String.valueOf(highest), small.ending());
         double width = TimeAxis.LEFT - 24 - small.width(String.valueOf(highest));
-        svg.label(8, y + 14, Svg.cut(series.label(), width, Lettering.BOLD), Lettering.BOLD);
+        Lettering name = Lettering.BOLD.widthInAnyFont(series.label()) <= width
+                ? Lettering.BOLD
+                : small.inBold();
+        svg.label(8, y + 14, Svg.cut(series.label(), width, name), name);
         svg.label(8, y + 28, series.total() + " in all", small.in("#5a7184"));
         svg.line(
                 TimeAxis.LEFT,
