@@ -99,7 +99,7 @@ public final class ComparePicture extends OperationPanels {
         List<Place> places = new ArrayList<>();
         Place next = new Place(legendLeft(), 0);
         for (VariantResult one : compared) {
-            double width = 36 + Lettering.PLAIN.width(one.variant().label()) + 18;
+            double width = 36 + Lettering.PLAIN.widthInAnyFont(one.variant().label()) + 18;
             if (next.x() > legendLeft() && next.x() + width > axis.width()) {
                 next = new Place(legendLeft(), next.row() + 1);
             }
