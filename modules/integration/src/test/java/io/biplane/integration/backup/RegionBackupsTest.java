@@ -29,8 +29,10 @@ class RegionBackupsTest extends BackupCluster {
                 "USE d",
                 "CREATE TABLE d.codes (k INT8 PRIMARY KEY) LOCALITY GLOBAL",
                 "CREATE TABLE d.homed (k INT8 PRIMARY KEY) LOCALITY REGIONAL IN a",
-                "CREATE TABLE d.rides (k INT8 PRIMARY KEY, at crdb_internal_region NOT NULL)",
-                "INSERT INTO d.rides VALUES (1, 'a'), (2, 'b'), (3, 'c')",
+                "CREATE TABLE d.rides (k INT8 PRIMARY KEY, at crdb_internal_region NOT NULL, v INT8 UNIQUE) LOCALITY REGIONAL BY ROW AS at",
+                "CREATE TABLE d.users (k INT8 PRIMARY KEY) LOCALITY REGIONAL BY ROW",
+                "INSERT INTO d.users VALUES (1)",
+                "INSERT INTO d.rides VALUES (1, 'a', 1), (2, 'b', 2), (3, 'c', 3)",
                 "ALTER DATABASE postgres PRIMARY REGION c",
                 "CREATE DATABASE flat",
                 "CREATE TABLE flat.t (k INT8 PRIMARY KEY)",
@@ -41,6 +43,8 @@ class RegionBackupsTest extends BackupCluster {
         return Stream.of(
                         "SHOW CREATE DATABASE d",
                         "SHOW TABLES FROM d",
+                        "SHOW CREATE TABLE d.users",
+                        "SELECT crdb_region::STRING FROM d.users WHERE k = 1",
                         "SHOW ZONE CONFIGURATION FROM TABLE d.homed",
                         "SHOW ZONE CONFIGURATION FROM TABLE d.codes",
                         "SELECT k, at::STRING FROM d.rides ORDER BY k")
@@ -64,6 +68,12 @@ class RegionBackupsTest extends BackupCluster {
                         "lease_holder_locality"))
                 .startsWith("region=b");
 
+        assertThat(columns(
+                        "other",
+                        "SHOW RANGES FROM INDEX d.rides@rides_pkey WITH DETAILS",
+                        "lease_holder_locality"))
+                .containsSubsequence("region=a,zone=z1", "region=b,zone=z2", "region=c,zone=z3");
+
         run(
                 "other",
                 "CREATE DATABASE same" + REGIONS,
@@ -73,8 +83,11 @@ class RegionBackupsTest extends BackupCluster {
                 "RESTORE d.codes, flat.t" + FROM + " WITH into_db = single");
         assertThat(columns("other", "SHOW TABLES FROM single", "table_name", "locality"))
                 .containsExactly("codes GLOBAL", "t REGIONAL BY TABLE IN PRIMARY REGION");
+        run("other", "INSERT INTO same.users VALUES (2)");
+        assertThat(test.error("other", "INSERT INTO same.rides VALUES (4, 'a', 3)"))
+                .startsWith("23505");
         assertThat(test.error("other", "ALTER DATABASE same DROP REGION c")).startsWith("2BP01");
-        for (String table : List.of("homed", "rides")) {
+        for (String table : List.of("homed", "users")) {
             assertThat(test.error(
                             "other", "RESTORE d." + table + FROM + " WITH into_db = reordered"))
                     .contains("\"" + table + "\" because its regions do not match");
@@ -102,5 +115,14 @@ class RegionBackupsTest extends BackupCluster {
         assertThat(described("other")).isEqualTo(before);
         assertThat(columns("other", "SHOW REGIONS FROM DATABASE postgres", "region", "zones"))
                 .containsExactly("c {}");
+        run("other", "INSERT INTO d.users VALUES (2)");
+
+        run(
+                "system",
+                "RESTORE VIRTUAL CLUSTER main" + FROM
+                        + " WITH virtual_cluster_name = twin, skip_localities_check",
+                "ALTER VIRTUAL CLUSTER twin START SERVICE SHARED");
+        test.runFor(3);
+        assertThat(described("twin")).isEqualTo(before);
     }
 }

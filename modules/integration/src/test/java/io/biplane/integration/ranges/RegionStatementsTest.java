@@ -190,4 +190,36 @@ class RegionStatementsTest {
         }
         assertThat(outcomes).containsExactly(false, true);
     }
+
+    @Test
+    void when_aTableWithRegionsIsBeingChanged_then_theRegionsStayUntilThatEnds() {
+        up(3);
+        sessions.root(
+                "ALTER DATABASE defaultdb PRIMARY REGION a",
+                "CREATE TABLE t (k INT8 PRIMARY KEY, v INT8) LOCALITY REGIONAL BY ROW",
+                "GRANT CREATE ON DATABASE defaultdb TO ada");
+        String add = "ALTER DATABASE defaultdb ADD REGION b";
+        assertThat(answer(sessions.ada, add)).startsWith("42501").contains("relation t");
+        TestClient builder = sessions.test.client("builder");
+        builder.connect("n2", "main");
+        builder.send("CREATE INDEX ON t (v)");
+        sessions.test.runUntil(
+                () -> sessions
+                        .test
+                        .cluster
+                        .storedTables()
+                        .catalogOf(sessions.test
+                                .cluster
+                                .storedTables()
+                                .tenantOf("main")
+                                .orElseThrow())
+                        .tables()
+                        .stream()
+                        .anyMatch(table -> table.change().isPresent()),
+                10);
+
+        assertThat(root(add)).startsWith("55000");
+        sessions.test.runUntil(() -> !builder.replies.isEmpty(), 60);
+        sessions.root(add);
+    }
 }

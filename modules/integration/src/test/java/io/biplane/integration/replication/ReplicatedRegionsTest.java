@@ -25,9 +25,9 @@ class ReplicatedRegionsTest {
                     "ALTER DATABASE defaultdb ADD REGION c",
                     "CREATE TABLE homed (k INT8 PRIMARY KEY) LOCALITY REGIONAL IN c",
                     "CREATE TABLE codes (k INT8 PRIMARY KEY) LOCALITY GLOBAL",
-                    "CREATE TABLE rides (k INT8 PRIMARY KEY, at crdb_internal_region NOT NULL)",
+                    "CREATE TABLE rides (k INT8 PRIMARY KEY) LOCALITY REGIONAL BY ROW",
                     "INSERT INTO codes VALUES (1)",
-                    "INSERT INTO rides VALUES (1, 'a'), (2, 'c')");
+                    "INSERT INTO rides (k, crdb_region) VALUES (1, 'a'), (2, 'c')");
             pair.assertCatchesUp(60);
 
             pair.run(STANDBY, "ALTER VIRTUAL CLUSTER main COMPLETE REPLICATION TO LATEST");
@@ -35,13 +35,11 @@ class ReplicatedRegionsTest {
             pair.run(STANDBY, "ALTER VIRTUAL CLUSTER main START SERVICE SHARED");
             pair.runFor(5);
 
-            pair.run(
-                    "west.main",
-                    "INSERT INTO codes VALUES (2)",
-                    "INSERT INTO rides VALUES (3, 'a')");
+            pair.run("west.main", "INSERT INTO codes VALUES (2)", "INSERT INTO rides VALUES (3)");
             assertThat(pair.rows("west.main", "SELECT * FROM codes")).containsExactly("1", "2");
-            assertThat(pair.rows("west.main", "SELECT * FROM rides ORDER BY k"))
+            assertThat(pair.rows("west.main", "SELECT k, crdb_region FROM rides ORDER BY k"))
                     .containsExactly("1 a", "2 c", "3 a");
+            assertThat(pair.error("west.main", "INSERT INTO rides VALUES (2)")).startsWith("23505");
             assertThat(pair.rows("west.main", "SHOW TABLES"))
                     .isEqualTo(pair.rows("east.main", "SHOW TABLES"));
             pair.await(
