@@ -29,8 +29,6 @@ final class LoadCommand implements ConsoleCommand {
     private static final KvWorkload WORKLOAD =
             new KvWorkload(TABLE, new KvWorkload.Options(1_000, 50, 0, 1, 16));
 
-    private static final int RATE_PER_SECOND = 100;
-
     /** A load's history is kept, so it cannot go on for days. */
     private static final long LASTS_NANOS = 90 * 60 * 1_000_000_000L;
 
@@ -85,11 +83,15 @@ final class LoadCommand implements ConsoleCommand {
             answer.error("a load already runs in " + full + "; \\load stop " + full + " ends it");
         } else {
             // The underscore keeps it apart from the loads of a scenario.
+            DemoLoad size = DemoLoad.of(
+                    cluster.nodes().stream().map(node -> node.config().region()).toList());
             LoadConfig config = LoadConfig.of("load_" + ++count, full, WORKLOAD)
-                    .withSchedule(new Schedule(false, RATE_PER_SECOND, 0, LASTS_NANOS, 0));
+                    .withRegions(size.regions())
+                    .withClients(size.clients())
+                    .withSchedule(new Schedule(false, size.ratePerSecond(), 0, LASTS_NANOS, 0));
             loads.join(config);
             watch.probes().start();
-            answer.last(config.clients() + " clients send " + RATE_PER_SECOND
+            answer.last(config.clients() + " clients send " + size.ratePerSecond()
                     + " operations a second to the table " + TABLE + " of " + full);
         }
     }

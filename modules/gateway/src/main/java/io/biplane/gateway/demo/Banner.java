@@ -7,9 +7,12 @@ import io.biplane.gateway.recording.SessionPlan;
 import io.biplane.runner.live.DemoRequest;
 import io.biplane.scenario.lesson.Lesson;
 import io.biplane.scenario.model.ClusterSpec;
+import io.biplane.scenario.model.NodeSpec;
 
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** What a demo says when clients may connect. */
@@ -72,6 +75,11 @@ final class Banner {
         }
         text.append("#\n# \\demo ls shows the nodes, \\fault kill " + scenario.prefixOf(first)
                 + "n2 kills one, \\? lists all commands, \\q quits.\n");
+        List<NodeSpec> gateways = firstOfEachRegion(first);
+        if (gateways.size() > 1) {
+            text.append("# A client is in the region of the node that it connects to. \\fault"
+                    + " power_off region(" + gateways.getFirst().region() + ") loses a region.\n");
+        }
         if (!isAlone) {
             text.append("# \\fault kill " + first.name()
                     + ".all_nodes kills a cluster. SQL typed here goes to " + first.name() + "."
@@ -111,24 +119,32 @@ final class Banner {
                 .ifPresent(web -> text.append(
                         "# Metrics of n1: " + urls.http(web.firstPort()) + "/_status/vars\n"));
         String home = SessionPlan.homeOf(cluster);
-        int shown = Math.min(cluster.founders().size(), 3);
+        List<NodeSpec> gateways = firstOfEachRegion(cluster);
+        boolean hasRegions = gateways.size() > 1;
+        List<NodeSpec> shown =
+                hasRegions ? gateways : cluster.founders().stream().limit(3).toList();
         if (!home.equals("system")) {
             text.append("# Virtual cluster \"" + home + "\":\n");
-            addUrls(text, own, home, shown);
+            addUrls(text, own, home, shown, hasRegions);
         }
         text.append("# System virtual cluster:\n");
-        addUrls(text, own, "system", cluster.virtualized() ? 1 : shown);
+        addUrls(text, own, "system", cluster.virtualized() ? shown.subList(0, 1) : shown, hasRegions);
     }
 
-    private void addUrls(StringBuilder text, Endpoints own, String virtualCluster, int nodeCount) {
+    private static List<NodeSpec> firstOfEachRegion(ClusterSpec cluster) {
+        Map<String, NodeSpec> first = new LinkedHashMap<>();
+        cluster.founders().forEach(node -> first.putIfAbsent(node.region(), node));
+        return List.copyOf(first.values());
+    }
+
+    private void addUrls(StringBuilder text, Endpoints own, String virtualCluster, List<NodeSpec> nodes, boolean hasRegions) {
         Ports ports = own.ports();
         text.append("#   (lb)  psql \"" + urls.balanced(ports, virtualCluster) + "\"\n");
         own.sockets()
                 .ifPresent(folder -> text.append("#   (unix) psql \""
                         + urls.local(folder, ports.balanced(), virtualCluster) + "\"\n"));
-        for (int i = 1; i <= nodeCount; i++) {
-            String node = "n" + i;
-            text.append("#   (" + node + ")  psql \"" + urls.of(ports.of(node), virtualCluster)
+        for (NodeSpec node : nodes) {
+            text.append("#   (" + node.name() + (hasRegions ? ", " + node.region() : "") + ")  psql \"" + urls.of(ports.of(node.name()), virtualCluster)
                     + "\"\n");
         }
     }

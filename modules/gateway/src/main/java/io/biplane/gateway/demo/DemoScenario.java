@@ -1,6 +1,7 @@
 package io.biplane.gateway.demo;
 
 import io.biplane.base.id.ClusterVersion;
+import io.biplane.gateway.console.DemoLoad;
 import io.biplane.gateway.recording.SessionPlan;
 import io.biplane.runner.live.DemoRequest.Cluster;
 import io.biplane.runner.live.DemoRequest.Layout;
@@ -18,9 +19,12 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The scenario whose world a demo is: its flags in the scenario language, or the user's own file.
@@ -31,6 +35,9 @@ import java.util.regex.Pattern;
 record DemoScenario(String text, List<ClusterSpec> clusters, Optional<Lesson> lesson) {
     private static final Pattern LOCALITY =
             Pattern.compile("(?:region|cloud)=([a-z0-9-]+)(?:,(?:az|zone)=([a-z0-9-]+))?");
+
+    /** Of a node without a locality, as in a scenario. */
+    private static final String DEFAULT_REGION = "us-east";
 
     /** Machines for {@code \demo add}. Our choice: enough to see replicas move twice. */
     private static final int SPARE_NODES = 2;
@@ -100,15 +107,40 @@ record DemoScenario(String text, List<ClusterSpec> clusters, Optional<Lesson> le
                                         .map(typed -> release("--standby-release", typed))
                                         .or(() -> release),
                                 isSecure)));
+        if (cluster.isGlobal()) {
+            text.append(GlobalRegions.NETWORK);
+        }
         if (cluster.hasLoad()) {
             text.append("load:\n  kv: { ")
                     .append(cluster.standby().isPresent() ? "cluster: primary, " : "")
                     .append("virtual_cluster: ")
                     .append(virtualCluster(cluster.layout()))
-                    .append(", workload: kv, clients: 8, rate: 100/s }\n");
+                    .append(", workload: kv, " + loadSize(cluster) + " }\n");
             text.append("horizon: " + LOAD_LASTS + "\n");
         }
         return text.toString();
+    }
+
+    private static String loadSize(Cluster cluster) {
+        List<String> places = localities(cluster);
+        DemoLoad load = DemoLoad.of(IntStream.range(0, cluster.nodes())
+                .mapToObj(i -> i < places.size() ? parsed(places.get(i)).group(1) : DEFAULT_REGION)
+                .toList());
+        String size = "clients: " + load.clients() + ", rate: " + load.ratePerSecond() + "/s";
+        return load.regions().isEmpty()
+                ? size
+                : load.regions().stream()
+                        .map(region -> String.format(
+                                Locale.ROOT, "%s: %.3f%%", region, 100.0 / load.regions().size()))
+                        .collect(Collectors.joining(", ", size + ", regions: { ", " }"));
+    }
+
+    /** Of the first machines; with {@code --global}, of all. */
+    private static List<String> localities(Cluster cluster) {
+        List<String> typed = cluster.localities();
+        return IntStream.range(0, cluster.isGlobal() ? cluster.nodes() + SPARE_NODES : typed.size())
+                .mapToObj(i -> i < typed.size() ? typed.get(i) : GlobalRegions.locality(i))
+                .toList();
     }
 
     /** The keys of one cluster. */
@@ -135,13 +167,14 @@ record DemoScenario(String text, List<ClusterSpec> clusters, Optional<Lesson> le
             text.append("    one_virtual_cluster: true\n");
         }
         if (cluster.isGlobal()) {
-            text.append("    regions: [us-east1, us-west1, europe-west1]\n");
+            text.append("    regions: " + GlobalRegions.names() + "\n");
         }
-        if (!cluster.localities().isEmpty()) {
+        List<String> localities = localities(cluster);
+        if (!localities.isEmpty()) {
             text.append("    localities:\n");
-            for (int i = 0; i < cluster.localities().size(); i++) {
+            for (int i = 0; i < localities.size(); i++) {
                 text.append("      n").append(i + 1).append(": ");
-                text.append(locality(cluster.localities().get(i))).append('\n');
+                text.append(locality(localities.get(i))).append('\n');
             }
         }
         text.append(
@@ -170,12 +203,17 @@ record DemoScenario(String text, List<ClusterSpec> clusters, Optional<Lesson> le
                                 + String.join(", ", Names.RELEASES)));
     }
 
-    private static String locality(String written) {
+    private static Matcher parsed(String written) {
         Matcher matcher = LOCALITY.matcher(written);
         if (!matcher.matches()) {
             throw new CannotServe("'" + written
                     + "' is no locality; write region=us-east1,az=b and a colon between nodes");
         }
+        return matcher;
+    }
+
+    private static String locality(String written) {
+        Matcher matcher = parsed(written);
         String region = matcher.group(1);
         String zone = matcher.group(2);
         return "{ region: " + region + (zone == null ? "" : ", zone: " + region + "-" + zone)

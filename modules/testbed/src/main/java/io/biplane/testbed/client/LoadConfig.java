@@ -86,6 +86,12 @@ public record LoadConfig(
                 name, virtualCluster, regions, workload, count, schedule, timeoutNanos);
     }
 
+    /** The same with its clients in other regions. */
+    public LoadConfig withRegions(List<String> others) {
+        return new LoadConfig(
+                name, virtualCluster, others, workload, clients, schedule, timeoutNanos);
+    }
+
     /** The same, due at other times. */
     public LoadConfig withSchedule(Schedule other) {
         return new LoadConfig(
