@@ -35,7 +35,10 @@ public final class DemoFlags {
             description = "Localities of the nodes: region=us-east1,az=b:region=us-west1,az=a.")
     private List<String> localities = new ArrayList<>();
 
-    @Option(names = "--global", description = "Spread the nodes over us-east1, us-west1 and europe-west1, which are 65 to 150 ms apart.")
+    @Option(
+            names = "--global",
+            description =
+                    "Spread the nodes over us-east1, us-west1 and europe-west1, which are 65 to 150 ms apart.")
     private boolean isGlobal;
 
     @Option(

@@ -128,7 +128,12 @@ final class Banner {
             addUrls(text, own, home, shown, hasRegions);
         }
         text.append("# System virtual cluster:\n");
-        addUrls(text, own, "system", cluster.virtualized() ? shown.subList(0, 1) : shown, hasRegions);
+        addUrls(
+                text,
+                own,
+                "system",
+                cluster.virtualized() ? shown.subList(0, 1) : shown,
+                hasRegions);
     }
 
     private static List<NodeSpec> firstOfEachRegion(ClusterSpec cluster) {
@@ -137,15 +142,20 @@ final class Banner {
         return List.copyOf(first.values());
     }
 
-    private void addUrls(StringBuilder text, Endpoints own, String virtualCluster, List<NodeSpec> nodes, boolean hasRegions) {
+    private void addUrls(
+            StringBuilder text,
+            Endpoints own,
+            String virtualCluster,
+            List<NodeSpec> nodes,
+            boolean hasRegions) {
         Ports ports = own.ports();
         text.append("#   (lb)  psql \"" + urls.balanced(ports, virtualCluster) + "\"\n");
         own.sockets()
                 .ifPresent(folder -> text.append("#   (unix) psql \""
                         + urls.local(folder, ports.balanced(), virtualCluster) + "\"\n"));
         for (NodeSpec node : nodes) {
-            text.append("#   (" + node.name() + (hasRegions ? ", " + node.region() : "") + ")  psql \"" + urls.of(ports.of(node.name()), virtualCluster)
-                    + "\"\n");
+            text.append("#   (" + node.name() + (hasRegions ? ", " + node.region() : "")
+                    + ")  psql \"" + urls.of(ports.of(node.name()), virtualCluster) + "\"\n");
         }
     }
 

@@ -131,7 +131,10 @@ record DemoScenario(String text, List<ClusterSpec> clusters, Optional<Lesson> le
                 ? size
                 : load.regions().stream()
                         .map(region -> String.format(
-                                Locale.ROOT, "%s: %.3f%%", region, 100.0 / load.regions().size()))
+                                Locale.ROOT,
+                                "%s: %.3f%%",
+                                region,
+                                100.0 / load.regions().size()))
                         .collect(Collectors.joining(", ", size + ", regions: { ", " }"));
     }
 
