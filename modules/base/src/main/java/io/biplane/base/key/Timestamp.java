@@ -12,6 +12,9 @@ public record Timestamp(long wallNanos, int logical) implements Comparable<Times
 
     public static final Timestamp MAX = new Timestamp(Long.MAX_VALUE, Integer.MAX_VALUE);
 
+    /** The first logical part of a synthetic timestamp. No clock counts that far. */
+    private static final int SYNTHETIC = 1_000_000_000;
+
     public static Timestamp of(long wallNanos) {
         return new Timestamp(wallNanos, 0);
     }
@@ -25,6 +28,24 @@ public record Timestamp(long wallNanos, int logical) implements Comparable<Times
 
     public Timestamp plusNanos(long nanos) {
         return new Timestamp(wallNanos + nanos, logical);
+    }
+
+    /**
+     * Whether it was computed instead of read from a clock, and so may lie ahead of all clocks. No
+     * clock follows it. The mark is a range of the logical part, so it is stored, sent and kept by
+     * {@link #next}. Source: the synthetic timestamps of CockroachDB's global tables.
+     */
+    public boolean isSynthetic() {
+        return logical / SYNTHETIC == 1;
+    }
+
+    /** The lowest synthetic timestamp of this wall time, unless this is one. */
+    public Timestamp synthetic() {
+        return isSynthetic() ? this : new Timestamp(wallNanos, SYNTHETIC);
+    }
+
+    public Timestamp min(Timestamp other) {
+        return compareTo(other) <= 0 ? this : other;
     }
 
     public boolean isZero() {

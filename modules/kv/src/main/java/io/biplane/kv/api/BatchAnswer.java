@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param reply the outcome
  * @param fresher the answering replica's descriptor of the range; empty when it has none
  * @param leaseholder who holds the lease as far as the answering replica knows
+ * @param isGlobal whether the range closes the future, so that any replica serves reads
  * @param observed the clock readings that a client has collected for its caller on the same node
  */
 @TraceName("kv.batch-answer")
@@ -23,23 +24,24 @@ public record BatchAnswer(
         BatchReply reply,
         Optional<RangeDescriptor> fresher,
         Optional<NodeId> leaseholder,
+        boolean isGlobal,
         List<ObservedTimestamp> observed)
         implements WireMessage {
     public BatchAnswer {
         observed = List.copyOf(observed);
     }
 
-    /** A replica's answer. */
+    /** The answer of a range that is not global. */
     public BatchAnswer(
             long requestId,
             BatchReply reply,
             Optional<RangeDescriptor> fresher,
             Optional<NodeId> leaseholder) {
-        this(requestId, reply, fresher, leaseholder, List.of());
+        this(requestId, reply, fresher, leaseholder, false, List.of());
     }
 
     public BatchAnswer withReply(BatchReply other) {
-        return new BatchAnswer(requestId, other, fresher, leaseholder, observed);
+        return new BatchAnswer(requestId, other, fresher, leaseholder, isGlobal, observed);
     }
 
     /** An answer that teaches nothing about the range. */

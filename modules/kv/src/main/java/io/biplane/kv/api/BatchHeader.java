@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param deadline writes take effect below it, or are answered by
  *     {@link BatchReply.DeadlineExceeded}; {@link Timestamp#MAX} for none. Source: CockroachDB
- *     {@code EndTxnRequest.Deadline}
+ *     {@code EndTxnRequest.Deadline}. For reads see {@link BatchRequest#hasBoundedStaleness}
  * @param epoch the fencing token of a virtual cluster's write, or of a request that rewrites its
  *     history; see {@link KvRequest.Fence}
  * @param meta the transaction, if it holds locks or intents. The batch does not wait for those

@@ -202,6 +202,14 @@ public record BatchRequest(
         return uncertainTo.isZero() && !readAt.isZero();
     }
 
+    /**
+     * Whether the replica chooses the time of a historical read, from {@link #readAt} up to
+     * {@link #deadline}. With {@link Locking.Wait#NOWAIT} only the nearest one may serve it.
+     */
+    public boolean hasBoundedStaleness() {
+        return isHistorical() && !deadline().equals(Timestamp.MAX) && requests.stream().allMatch(KvRequest::returnsRows);
+    }
+
     /** Whether any request writes. */
     public boolean writes() {
         for (KvRequest request : requests) {

@@ -12,6 +12,8 @@ public enum KvStage implements Stage {
     ASK,
     /** That replica has answered, or refused; about the same. */
     ANSWERED,
+    /** The reply is held until the clock has passed its timestamp; about nothing. */
+    COMMIT_WAIT,
     /** All is answered, and the caller is told; about nothing. */
     FINISHED
 }

@@ -122,10 +122,12 @@ public final class HybridClock {
      * nothing: no clock follows another beyond the limit. So is one that reaches the bound. Source:
      * CockroachDB {@code hlc.Clock.UpdateAndCheckMaxOffset}.
      *
+     * <p>A {@linkplain Timestamp#isSynthetic synthetic} one is accepted, and moves no clock.
+     *
      * @return whether it was taken; {@link ClockDoor} is for those who have to say so
      */
     public boolean update(Timestamp received) {
-        if (!received.isAfter(last)) {
+        if (!received.isAfter(last) || received.isSynthetic()) {
             return true;
         }
         if (aheadNanos(received) > maxOffsetNanos) {

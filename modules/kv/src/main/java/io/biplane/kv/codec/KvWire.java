@@ -1,5 +1,7 @@
 package io.biplane.kv.codec;
 
+import io.biplane.kv.api.BatchReply;
+import java.util.Optional;
 import akka.actor.typed.ActorRef;
 
 import io.biplane.base.id.NodeId;
@@ -27,6 +29,11 @@ public final class KvWire {
                     (proxied, out) -> write(proxied.request(), out),
                     in -> new Proxied(readForwarded(in))));
 
+    /** Flags of an answer. */
+    private static final int HAS_RANGE = 1;
+
+    private static final int IS_GLOBAL = 2;
+
     private KvWire() {}
 
     private static void write(Forwarded forwarded, WireWriter out) {
@@ -51,15 +58,21 @@ public final class KvWire {
     private static void write(BatchAnswer answer, WireWriter out) {
         out.varint(answer.requestId());
         ReplyCodec.write(out, answer.reply());
-        ReplyCodec.write(out, answer.fresher());
+        out.u8((answer.fresher().isPresent() ? HAS_RANGE : 0) | (answer.isGlobal() ? IS_GLOBAL : 0));
+        answer.fresher().ifPresent(range -> RangeCodec.write(out, range));
         ReplyCodec.writeNode(out, answer.leaseholder());
     }
 
     private static BatchAnswer readAnswer(WireReader in) {
+        long requestId = in.varint();
+        BatchReply reply = ReplyCodec.read(in);
+        int flags = in.u8();
         return new BatchAnswer(
-                in.varint(),
-                ReplyCodec.read(in),
-                ReplyCodec.readDescriptor(in),
-                ReplyCodec.readNode(in));
+                requestId,
+                reply,
+                (flags & HAS_RANGE) != 0 ? Optional.of(RangeCodec.readDescriptor(in)) : Optional.empty(),
+                ReplyCodec.readNode(in),
+                (flags & IS_GLOBAL) != 0,
+                List.of());
     }
 }

@@ -1,5 +1,8 @@
 package io.biplane.kv.route;
 
+import io.biplane.kv.txn.CommitWaits;
+import io.biplane.kv.change.KvMeasurement;
+import io.biplane.base.key.Timestamp;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
@@ -68,6 +71,15 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
     @TraceName("kv-client.stop-repeating")
     public record StopRepeating(TxnId batch) implements Command {}
 
+    /**
+     * Answered once the clock has passed a time; see {@link CommitWaits}.
+     *
+     * @param id names the wait like a batch
+     */
+    @TraceName("kv-client.commit-wait")
+    public record CommitWait(Timestamp at, TxnId id, long requestId, ActorRef<BatchAnswer> replyTo)
+            implements Command {}
+
     /** Ends a transaction that will not commit writes: stops its heartbeats, frees its locks. */
     @TraceName("kv-client.rollback")
     public record Rollback(TxnId txn) implements Command {}
@@ -103,7 +115,7 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
     /**
      * Who serves a span.
      *
-     * @param leaseholder empty when nobody is known
+     * @param leaseholder empty when nobody is known, and for a global range
      */
     public record Place(Span span, Optional<NodeId> leaseholder) {}
 
@@ -137,6 +149,7 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
     private final RouterCore core;
     private final Coordinator coordinator;
     private final Pusher pusher;
+    private final CommitWaits commitWaits;
     private final TreeMap<Long, Caller> callers = new TreeMap<>();
     /** The clock readings of a batch, while its reply passes through the coordinator. */
     private final Lookup<TxnId, List<ObservedTimestamp>> observed = new Lookup<>();
@@ -173,6 +186,7 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
                 clock,
                 services::monotonicNanos,
                 services::emit);
+        this.commitWaits = new CommitWaits(clock, services::monotonicNanos);
         this.pusher = new Pusher(this::route, setup.tenant(), setup.self());
         this.answers = context.messageAdapter(BatchAnswer.class, Answered::new);
         services.transport()
@@ -209,6 +223,7 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
     public Receive<Command> createReceive() {
         return ReceiveByClass.<Command>builder()
                 .onMessage(Send.class, this::onSend)
+                .onMessage(CommitWait.class, this::onCommitWait)
                 .onMessage(Locate.class, this::onLocate)
                 .onMessage(StopRepeating.class, this::onStopRepeating)
                 .onMessage(Rollback.class, this::onRollback)
@@ -236,16 +251,37 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
             if (unanswered != null) {
                 unanswered.forEach(asked::remove);
             }
-            services.reached(KvStage.FINISHED, batch, "");
-            send.replyTo()
-                    .tell(new BatchAnswer(
-                            send.requestId(),
-                            reply,
-                            Optional.empty(),
-                            Optional.empty(),
-                            Objects.requireNonNullElse(observed.get(batch), List.of())));
+            BatchAnswer answer = new BatchAnswer(
+                    send.requestId(),
+                    reply,
+                    Optional.empty(),
+                    Optional.empty(),
+                    false,
+                    Objects.requireNonNullElse(observed.get(batch), List.of()));
+            answerAfter(CommitWaits.revealedBy(send.batch(), reply), batch, answer, send.replyTo());
         });
         return carryOut();
+    }
+
+    private Behavior<Command> onCommitWait(CommitWait wait) {
+        services.reached(KvStage.ROUTE, wait.id(), "");
+        BatchReply reply = new BatchReply.Ok(List.of(), wait.at());
+        answerAfter(wait.at(), wait.id(), BatchAnswer.of(wait.requestId(), reply), wait.replyTo());
+        return carryOut();
+    }
+
+    private void answerAfter(Timestamp at, TxnId batch, BatchAnswer answer, ActorRef<BatchAnswer> caller) {
+        Runnable finish = () -> {
+            services.reached(KvStage.FINISHED, batch, "");
+            caller.tell(answer);
+        };
+        if (commitWaits.isAhead(at)) {
+            services.reached(KvStage.COMMIT_WAIT, batch, "");
+            services.measured(KvMeasurement.COMMIT_WAIT);
+            commitWaits.hold(at, finish);
+        } else {
+            finish.run();
+        }
     }
 
     private void route(BatchRequest batch, Consumer<Routed> then) {
@@ -331,6 +367,7 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
         timerAtNanos = Long.MAX_VALUE;
         core.onTimer(services.monotonicNanos());
         coordinator.onTimer();
+        commitWaits.onTimer();
         return carryOut();
     }
 
@@ -387,6 +424,7 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
     /** One timer for the earliest deadline; one that is set too early just fires for nothing. */
     private void setTimer() {
         long deadlineNanos = Math.min(core.nextDeadlineNanos(), coordinator.nextDeadlineNanos());
+        deadlineNanos = Math.min(deadlineNanos, commitWaits.nextDeadlineNanos());
         if (deadlineNanos < timerAtNanos) {
             timerAtNanos = deadlineNanos;
             long delayNanos = Math.max(0, deadlineNanos - services.monotonicNanos());

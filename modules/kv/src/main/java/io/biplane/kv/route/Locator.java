@@ -46,7 +46,9 @@ final class Locator {
             Key rangeEnd = entry.get().descriptor().span().end();
             boolean isWithin = span.end().compareTo(rangeEnd) <= 0;
             Span piece = isWithin ? span : new Span(span.start(), rangeEnd);
-            question.places.add(new KvClient.Place(piece, entry.get().leaseholder()));
+            // The nearest replica of a global range serves as well as its leaseholder.
+            boolean isGlobal = cache.isGlobal(entry.get().descriptor().id());
+            question.places.add(new KvClient.Place(piece, entry.get().leaseholder().filter(_ -> !isGlobal)));
             if (!isWithin) {
                 question.left.addFirst(new Span(rangeEnd, span.end()));
             }

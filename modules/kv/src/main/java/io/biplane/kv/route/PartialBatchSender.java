@@ -151,6 +151,7 @@ final class PartialBatchSender {
                 .filter(node -> !Buggify.at(BuggifyPoint.ROUTING_HOLDER_FORGOTTEN));
         partial.begin(
                 FollowerReads.isLikely(partial.batch, settings, clock)
+                        || (cache.isGlobal(partial.range().id()) && FollowerReads.isEligibleIfGlobal(partial.batch, settings))
                         ? FollowerReads.nearest(partial.range(), holder, nodes)
                         : holder,
                 peers);
@@ -255,7 +256,10 @@ final class PartialBatchSender {
         peers.judged(attempt.target(), answer.reply() instanceof BatchReply.Unauthorized, nowNanos);
         breakers.answered(attempt.range(), attempt.target(), nowNanos);
         PartialBatch partial = partials.get(attempt.partialId());
-        answer.fresher().ifPresent(cache::learn);
+        answer.fresher().ifPresent(range -> {
+            cache.learn(range);
+            cache.learnGlobal(range.id(), answer.isGlobal());
+        });
         if (partial == null) {
             return Optional.empty();
         }

@@ -1,5 +1,7 @@
 package io.biplane.kv.route;
 
+import io.biplane.base.id.RangeId;
+import java.util.TreeSet;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.base.key.Key;
@@ -29,6 +31,21 @@ public final class RangeCache {
 
     /** By end key, as the meta range orders its records. */
     private final TreeMap<Key, Entry> byEnd = new TreeMap<>();
+
+    /** The ranges whose last answer said that any replica serves reads of the present. */
+    private final TreeSet<RangeId> global = new TreeSet<>();
+
+    boolean isGlobal(RangeId range) {
+        return global.contains(range);
+    }
+
+    void learnGlobal(RangeId range, boolean isGlobal) {
+        if (isGlobal) {
+            global.add(range);
+        } else {
+            global.remove(range);
+        }
+    }
 
     /** The entry of the range that holds the key. */
     public Optional<Entry> find(Key key) {

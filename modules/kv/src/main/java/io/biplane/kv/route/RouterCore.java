@@ -319,7 +319,9 @@ final class RouterCore {
         Send send = sends.get(partial.get().sendId);
         if (send != null
                 && (batch.observesClock() || (batch.readAt().isZero() && !batch.writes()))) {
+            // A follower that has served a global read has reported its own clock.
             answer.leaseholder()
+                    .filter(node -> partials.askedFor(answer.requestId()).equals(Optional.of(node)))
                     .ifPresent(node -> send.observed.add(new ObservedTimestamp(node, ok.at())));
         }
         return batch.observesClock()

@@ -9,6 +9,9 @@ import java.util.Optional;
  * interval would make idle ranges as costly as busy ones.
  */
 public interface ClosingRange {
+    /** Whether it closes timestamps in the future. */
+    boolean leads();
+
     /**
      * Closes a timestamp without a command.
      *

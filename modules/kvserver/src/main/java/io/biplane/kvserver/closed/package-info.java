@@ -8,7 +8,7 @@
  * <p>Invariant: a replica that has applied the lease index of a closed timestamp holds every
  * version at or below it. Ingests of history and reverts are exempt.
  *
- * <p>Left out: closing the future for global tables, and deltas in the side transport's messages.
+ * <p>Left out: deltas in the side transport's messages.
  *
  * <p>Thread and time: pure; the caller passes time in.
  *

@@ -94,13 +94,18 @@ public final class BatchEvaluator {
         return fences.hasReached(batch);
     }
 
-    /** Whether an intent at or below the batch's read time lies in one of its spans. */
-    public boolean meetsIntent(BatchRequest batch) {
+    /** Whether an intent at or below a time lies in one of the batch's spans. */
+    public boolean meetsIntent(BatchRequest batch, Timestamp upTo) {
+        return upTo.isAfter(belowIntents(batch, upTo));
+    }
+
+    /** The latest time up to {@code upTo} below all intents in the batch's spans. */
+    public Timestamp belowIntents(BatchRequest batch, Timestamp upTo) {
         List<Intent> met = new ArrayList<>();
         for (KvRequest request : batch.requests()) {
-            intents.addConflicts(batch, request.span(), batch.readAt(), met);
+            intents.addConflicts(batch, request.span(), upTo, met);
         }
-        return !met.isEmpty();
+        return met.stream().map(intent -> Timestamp.of(intent.at().wallNanos() - 1)).reduce(upTo, Timestamp::min);
     }
 
     /** A batch queues for its latches. An export keeps none, so later intents must lie above it. */
@@ -455,6 +460,8 @@ public final class BatchEvaluator {
         for (KvRequest request : batch.requests()) {
             if (!request.isRead()) {
                 at = at.max(lowestWriteTime(batch, request.span()));
+            } else if (request instanceof KvRequest.Refresh read && read.since().isSynthetic()) {
+                at = at.max(read.since()); // the clock has not followed that read
             }
         }
         return at;

@@ -84,8 +84,18 @@ public final class LockingRead {
         if (batch.locking().isReplicated()) {
             taken.forEach(lock -> replicated.put(lock, effect));
         }
-        // The present moves the writer's clock above every read that its locks have not stopped.
-        return Evaluation.of(new BatchReply.Ok(responses, isForWrite ? now : at), effect.build());
+        return Evaluation.of(new BatchReply.Ok(responses, isForWrite ? aboveReads() : at), effect.build());
+    }
+
+    /**
+     * The present moves the writer's clock above every read that its locks have not stopped. A READ
+     * COMMITTED writer does not refresh, so it also has to know of reads in the future.
+     */
+    private Timestamp aboveReads() {
+        return taken.stream()
+                .map(HeldLock::at)
+                .filter(write -> write.isSynthetic() && batch.locking().isReplicated())
+                .reduce(now, Timestamp::max);
     }
 
     private KvResponse read(KvRequest request) {

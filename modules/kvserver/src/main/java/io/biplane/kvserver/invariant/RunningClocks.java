@@ -55,9 +55,12 @@ public final class RunningClocks {
     /**
      * Whether a time is further in the future than a clock within the limit could have read: ahead
      * of the lower median of the clocks by more than the max offset. It outlives the wrong clock it
-     * came from.
+     * came from. A synthetic time is meant to be ahead, so it counts only while a clock is wrong.
      */
     public boolean isBeyond(Timestamp at) {
+        if (at.isSynthetic()) {
+            return !keepLimit();
+        }
         long[] readings = wallNanos.get();
         int beyond = 0;
         for (long reading : readings) {

@@ -126,7 +126,7 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
         } else if (origin == ReplicaOrigin.SPLIT_LEASEHOLDER) {
             Lease first = replica.leasing.lease().orElseThrow();
             replica.leaseMoves.onNewLease(first, true);
-            replica.requests.leaseStarted(first);
+            replica.requests.leaseStarted(first, true);
             replica.core().campaign(context.nowNanos());
         }
         return replica;
@@ -457,7 +457,7 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
         switch (trigger) {
             case Trigger.NewLease change -> {
                 leasing.meets(change.lease(), applied.entry().index() <= inheritedIndex);
-                onLease(change.lease(), isNews);
+                onLease(change.lease(), isNews, applied.command().orElseThrow().id().node() != change.lease().holder().value());
             }
             case Trigger.NewDescriptor change -> onDescriptor(change.descriptor(), isNews);
             case Trigger.Split split -> {
@@ -474,13 +474,13 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
         }
     }
 
-    private void onLease(Lease lease, boolean isNews) {
+    private void onLease(Lease lease, boolean isNews, boolean isHandedOver) {
         if (leaseMoves.isNewSequence(lease)) {
             leaseMoves.onNewLease(
                     lease, isNews); // first: it asks whether this was a hand-over of ours
             proposer.onLease(lease.sequence());
             if (leasing.holds(lease)) { // a former life's may start at a time that was wrong
-                requests.leaseStarted(lease);
+                requests.leaseStarted(lease, isHandedOver);
             }
         }
         leaseMoves.look();
@@ -530,7 +530,7 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
         // Only its holder tells of a lease, and may learn of it in no other way.
         state.lease()
                 .filter(leaseMoves::isNewSequence)
-                .ifPresent(lease -> onLease(lease, leasing.holds()));
+                .ifPresent(lease -> onLease(lease, leasing.holds(), false));
         reporter.available(state.descriptor());
         requests.resume();
     }

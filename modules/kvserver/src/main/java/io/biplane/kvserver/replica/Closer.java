@@ -1,5 +1,7 @@
 package io.biplane.kvserver.replica;
 
+import java.util.function.UnaryOperator;
+import io.biplane.kvserver.spanconfig.SpanConfigs;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.route.FollowerReads;
@@ -20,8 +22,8 @@ import java.util.Optional;
  * one. From then on its applied state holds one, so it continues under later leases and in both
  * halves of a split.
  *
- * <p>A timestamp is closed only under a valid lease and never above the clock. Like a read, it
- * therefore lies below the start of the next lease.
+ * <p>A timestamp is closed only under a valid lease. Like a read, it therefore lies below the start
+ * of the next lease. Only a global range closes above the clock; see {@link FutureTimes}.
  */
 @NullMarked
 final class Closer implements ClosingRange {
@@ -35,6 +37,9 @@ final class Closer implements ClosingRange {
 
     /** Whether the command that starts the closing is in flight. */
     private boolean isStarting;
+
+    /** Whether this process wants the range to be {@linkplain #isMarked marked}. */
+    private boolean wantsMark;
 
     /** Whether the store's side transport knows this replica. */
     private boolean isAnnounced;
@@ -55,9 +60,49 @@ final class Closer implements ClosingRange {
 
     /** Makes the range close timestamps, unless it does. The lease must be valid. */
     void start(Requests.Host host) {
-        if (isClosing()) {
-            return;
+        if (!isClosing()) {
+            propose(host);
         }
+    }
+
+    /**
+     * Whether the range may serve future timestamps. Its applied closed timestamp is then synthetic,
+     * also if it lies in the past, and stays so.
+     */
+    boolean isMarked() {
+        return group.state().isPresent() && applied().closed().isSynthetic();
+    }
+
+    /** Has the range marked, unless it is. The lease must be valid. */
+    void mark(Requests.Host host) {
+        wantsMark = true;
+        if (!isMarked() && !isStarting) {
+            propose(host);
+        }
+    }
+
+    /** Whether the range's span configuration has {@code global_reads}. */
+    boolean isGlobal() {
+        Optional<SpanConfigs> configs = context.node().views().spanConfigs().current();
+        return configs.isPresent()
+                && group.state().isPresent()
+                && configs.get().of(group.state().get().descriptor()).globalReads();
+    }
+
+    @Override
+    public boolean leads() {
+        return isMarked() && isGlobal();
+    }
+
+    Timestamp leadTarget() {
+        return context.node().views().leadTarget(context.node().settings().config().maxOffsetNanos());
+    }
+
+    Timestamp closedHere() {
+        return closedHere;
+    }
+
+    private void propose(Requests.Host host) {
         isStarting = true;
         host.propose(WriteBatch.EMPTY, new Proposals.Waiter() {
             @Override
@@ -80,8 +125,10 @@ final class Closer implements ClosingRange {
     /** The same for a read that a follower could have served, had the range closed its time. */
     void startIfWanted(BatchRequest batch, Requests.Host host) {
         NodeViews views = context.node().views();
-        if (FollowerReads.isEligible(batch, views.settings())
-                && views.closedTimestampTarget().isAfter(batch.readAt())) {
+        if (isGlobal()) {
+            mark(host);
+        } else if (FollowerReads.isEligible(batch, views.settings())
+                && (batch.hasBoundedStaleness() || views.closedTimestampTarget().isAfter(batch.readAt()))) {
             start(host);
         }
     }
@@ -107,9 +154,9 @@ final class Closer implements ClosingRange {
     /** The closed timestamp for a command; zero while the range does not close timestamps. */
     Timestamp close() {
         if (isClosing() && mayClose()) {
-            closeUpTo(context.node().views().closedTimestampTarget());
+            closeUpTo(leads() ? leadTarget() : context.node().views().closedTimestampTarget());
         }
-        return closedHere;
+        return isMarked() && !closedHere.isSynthetic() ? Timestamp.ZERO : closedHere;
     }
 
     @Override
@@ -129,7 +176,8 @@ final class Closer implements ClosingRange {
     }
 
     private void closeUpTo(Timestamp target) {
-        closedHere = closedHere.max(writes.closable(target));
+        UnaryOperator<Timestamp> mark = at -> wantsMark || isMarked() ? at.synthetic() : at;
+        closedHere = closedHere.max(mark.apply(writes.closable(mark.apply(target))));
         context.observer().closes(context.range(), closedHere);
     }
 

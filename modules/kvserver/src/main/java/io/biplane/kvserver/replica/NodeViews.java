@@ -34,7 +34,13 @@ public record NodeViews(
         NodeView<Optional<SpanConfigs>> spanConfigs,
         LiveSettings settings,
         int newestFormat) {
-    /** The timestamp that leaseholders aim to close now; never zero. */
+    /** The timestamp that the leaseholders of global ranges aim to close now. */
+    public Timestamp leadTarget(long maxOffsetNanos) {
+        long leadNanos = ClosedTimestampSettings.leadNanos(settings, maxOffsetNanos);
+        return clock.peek().plusNanos(leadNanos).synthetic();
+    }
+
+    /** The timestamp that other leaseholders aim to close now; never zero. */
     public Timestamp closedTimestampTarget() {
         long lagNanos = settings.value(ClosedTimestampSettings.TARGET_DURATION).toNanos();
         return Timestamp.of(Math.max(1, clock.peek().wallNanos() - Math.max(1, lagNanos)));

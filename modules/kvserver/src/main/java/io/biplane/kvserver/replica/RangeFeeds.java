@@ -149,7 +149,7 @@ final class RangeFeeds {
      * intent is pushed, because its coordinator may be dead.
      */
     private Timestamp resolvable(Span span) {
-        Timestamp closed = closer.closed();
+        Timestamp closed = closedUpToNow();
         List<Intent> late = new Intents(context.engine(), context.range())
                 .in(span).stream()
                         .filter(intent -> !intent.at().isAfter(closed))
@@ -159,6 +159,14 @@ final class RangeFeeds {
                 .map(intent -> Timestamp.of(intent.at().wallNanos() - 1))
                 .min(Comparator.naturalOrder())
                 .orElse(closed);
+    }
+
+    /** A consumer reads and fails over at resolved times, so they must not lie in the future. */
+    private Timestamp closedUpToNow() {
+        Timestamp closed = closer.closed();
+        return closed.isSynthetic()
+                ? Timestamp.of(closed.min(context.node().views().clock().peek()).wallNanos())
+                : closed;
     }
 
     void onApplied(ReplicatedCommand command) {

@@ -1,5 +1,7 @@
 package io.biplane.kvserver.replica;
 
+import io.biplane.kv.api.Locking;
+import io.biplane.kv.change.KvMeasurement;
 import akka.actor.typed.ActorRef;
 
 import io.biplane.base.buggify.Buggify;
@@ -107,6 +109,7 @@ final class Requests {
     private final GarbageCollection garbage;
     private final Collector collector;
     private final Closer closer;
+    private final FutureTimes future;
     private final RangeFeeds feeds;
     private final Waits waits;
     private final TxnSweeper sweeper;
@@ -136,6 +139,7 @@ final class Requests {
             ActorRef<BatchAnswer> protections) {
         this.splitter = splitter;
         this.closer = closer;
+        this.future = new FutureTimes(context, closer);
         this.feeds = new RangeFeeds(context, closer);
         this.waits = new Waits(context, this::answer);
         this.sweeper = new TxnSweeper(context, leasing, host);
@@ -154,7 +158,7 @@ final class Requests {
                 context.range(),
                 this::commitRecordNanos,
                 garbage,
-                this::untrusted);
+                at -> untrusted(at).or(() -> tooEarly(at)));
     }
 
     private OptionalLong gcTtlNanos() {
@@ -173,14 +177,14 @@ final class Requests {
     }
 
     /** This node's lease begins. */
-    void leaseStarted(Lease lease) {
+    void leaseStarted(Lease lease, boolean isHandedOver) {
         // Reads served while the lease was on its way, by the holder of the one before, count too.
-        evaluator.leaseStarted(lease.start().max(evaluator.readSummary()));
+        evaluator.leaseStarted(future.leaseStarted(lease, isHandedOver).max(readSummary()));
         waits.leaseStarted();
     }
 
     Timestamp readSummary() {
-        return evaluator.readSummary();
+        return evaluator.readSummary().max(future.summary());
     }
 
     RangeFeeds feeds() {
@@ -221,6 +225,13 @@ final class Requests {
                 : Optional.of(new BatchReply.ClockUntrusted(door.refusal(at)));
     }
 
+    /** Has the batch come again, if the range cannot serve a future time yet. */
+    private Optional<BatchReply> tooEarly(Timestamp at) {
+        return future.admits(at, host)
+                ? Optional.empty()
+                : Optional.of(new BatchReply.NotLeaseHolder(context.range(), Optional.empty(), Optional.empty()));
+    }
+
     private long patienceNanos() {
         return context.node().settings().config().leases().acquisitionTimeoutNanos();
     }
@@ -228,6 +239,11 @@ final class Requests {
     private void admit(Parked request) {
         if (needsNoLease(request.execute().batch())) {
             enter(request.execute());
+            return;
+        }
+        if (isUnsatisfiable(request.execute().batch())) {
+            answer(request.execute(), new BatchReply.Rejected(FollowerReads.UNSATISFIED_BOUND
+                    + request.execute().batch().readAt() + " could not be satisfied by a local resolved timestamp of " + closer.closed()));
             return;
         }
         LeaseAdvice advice = leasing.advise();
@@ -262,16 +278,37 @@ final class Requests {
         }
     }
 
+    /** A range that closes no timestamps yet starts to when its leaseholder gets such a read. */
+    private boolean isUnsatisfiable(BatchRequest batch) {
+        return batch.hasBoundedStaleness()
+                && batch.locking().policy() == Locking.Wait.NOWAIT
+                && !closer.closed().isZero()
+                && batch.readAt().isAfter(closer.closed());
+    }
+
+    /** A bounded-staleness read at the newest time that needs no lease, or else at its oldest. */
+    private BatchRequest negotiated(BatchRequest batch) {
+        if (!batch.hasBoundedStaleness()) {
+            return batch;
+        }
+        Timestamp closed = closer.closed().isZero() ? context.node().views().closedTimestampTarget() : closer.closed();
+        Timestamp at = evaluator.belowIntents(batch, closed.min(batch.deadline())).max(batch.readAt());
+        return new BatchRequest(batch.tenant(), batch.txn(), at, Timestamp.ZERO, batch.requests(), batch.header());
+    }
+
     /**
      * Whether a batch is a follower read: nothing can change at its time, and all of it is here.
      */
-    private boolean needsNoLease(BatchRequest batch) {
-        return FollowerReads.isEligible(batch, context.node().views().settings())
+    private boolean needsNoLease(BatchRequest asked) {
+        BatchRequest batch = negotiated(asked);
+        Optional<Timestamp> limit = FollowerReads.isEligible(batch, context.node().views().settings())
+                ? Optional.of(batch.readAt()).filter(at -> !at.isAfter(closer.closed()))
+                : future.closedLimit(batch);
+        return limit.isPresent()
                 && !batch.isLockingRead()
-                && !batch.readAt().isAfter(closer.closed())
                 && !group.isInstalling()
                 && evaluator.hasHistoryFor(batch)
-                && !evaluator.meetsIntent(batch)
+                && !evaluator.meetsIntent(batch, limit.get())
                 && !garbage.mustLookFirst(batch, context.nowNanos(), clock().peek());
     }
 
@@ -378,6 +415,10 @@ final class Requests {
         }
         reached(ReplicaStage.EVALUATE, execute);
         evaluator.closeUpTo(closer.closed());
+        if (needsLease && closer.isGlobal()) {
+            // Writes land above the target, so that those in flight do not hold the closing back.
+            evaluator.closeUpTo(closer.leadTarget());
+        }
         if (execute.batch().requests().get(0) instanceof KvRequest.Feed feed) {
             feeds.evaluate(execute, feed, state, host)
                     .ifPresentOrElse(
@@ -402,14 +443,24 @@ final class Requests {
             release(ticket);
             return;
         }
-        BatchRequest batch = execute.batch().observed().isEmpty()
-                ? execute.batch()
-                : leasing.lease().map(execute.batch()::narrowedUnder).orElseGet(execute::batch);
+        BatchRequest batch = execute.batch().observed().isEmpty() || !needsLease
+                ? negotiated(execute.batch())
+                : future.narrowed(execute.batch(), leasing.lease().orElseThrow());
         Timestamp now = clock().now();
-        Evaluation evaluation = waits.evaluate(evaluator, batch, state.descriptor(), now);
+        Evaluation evaluation = future.evaluate(batch, needsLease, now, timed -> needsLease
+                ? evaluateUnderLease(timed, state.descriptor(), now)
+                : evaluator.evaluate(timed, state.descriptor(), now));
+        if (evaluation.reply() instanceof BatchReply.NotLeaseHolder && !closer.isMarked()) {
+            release(ticket);
+            park(new Parked(execute, context.nowNanos() + patienceNanos()));
+            return;
+        }
+        if (!needsLease && !leasing.holds()) {
+            context.services().measured(KvMeasurement.FOLLOWER_READ);
+        }
         // A request about locks reads no row and takes no latch, so it may overtake a split.
         if (needsLease && !(batch.requests().get(0) instanceof KvRequest.OfLocks)) {
-            context.observer().serves(context.self(), state, evaluation.at());
+            context.observer().serves(context.self(), state, evaluation.at().isSynthetic() ? now : evaluation.at());
             if (context.services().isMeasuring()) {
                 context.services().measured(new LeaseMeasurement.Served(context.range()));
             }
@@ -418,11 +469,18 @@ final class Requests {
         }
         if (evaluation.effect().isPresent()) {
             closer.writes().track(ticket, evaluation.at());
+            future.onWrite(evaluation.at());
         }
         pay(
                 ticket,
                 execute,
                 execute.batch().observesClock() ? evaluation.reporting(now) : evaluation);
+    }
+
+    private Evaluation evaluateUnderLease(BatchRequest batch, RangeDescriptor range, Timestamp now) {
+        return tooEarly(batch.readAt())
+                .map(refusal -> new Evaluation(refusal, Optional.empty(), Timestamp.ZERO))
+                .orElseGet(() -> waits.evaluate(evaluator, batch, range, now));
     }
 
     private void recordUsage(RangeDescriptor range, BatchRequest batch, Evaluation evaluation) {
@@ -691,7 +749,7 @@ final class Requests {
         reached(isRefused ? ReplicaStage.REFUSED : ReplicaStage.ANSWERED, execute);
         Optional<RangeDescriptor> descriptor = group.state().map(RangeState::descriptor);
         Optional<NodeId> holder = leasing.lease().map(Lease::holder);
-        execute.replyTo().tell(new BatchAnswer(execute.requestId(), reply, descriptor, holder));
+        execute.replyTo().tell(new BatchAnswer(execute.requestId(), reply, descriptor, holder, closer.isGlobal(), List.of()));
         waits.onAnswer(execute.batch(), reply);
     }
 

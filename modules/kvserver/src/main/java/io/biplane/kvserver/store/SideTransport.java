@@ -18,7 +18,7 @@ import java.util.TreeMap;
 
 /**
  * Closes timestamps on the ranges whose lease is here, and sends them to the followers' stores: one
- * message per peer and interval. It bypasses Raft, so idle ranges stay quiesced. It runs only while
+ * message per peer and interval, and another for global ranges. It bypasses Raft, so idle ranges stay quiesced. It runs only while
  * this store holds the lease of a range that closes timestamps.
  *
  * <p>Source: CockroachDB {@code closedts/sidetransport}.
@@ -71,10 +71,14 @@ final class SideTransport implements StoreQueue {
     @Override
     public void run(long nowNanos) {
         dueNanos = Long.MAX_VALUE;
-        Timestamp target = setup.views().closedTimestampTarget();
+        close(setup.views().closedTimestampTarget(), false, nowNanos);
+        close(setup.views().leadTarget(setup.settings().config().maxOffsetNanos()), true, nowNanos);
+    }
+
+    private void close(Timestamp target, boolean leads, long nowNanos) {
         TreeMap<NodeId, List<ClosedUpdate.Position>> byPeer = new TreeMap<>();
         closing.forEach((range, replica) -> replicas.find(range)
-                .filter(Hosted::holdsLease)
+                .filter(hosted -> hosted.holdsLease() && replica.leads() == leads)
                 .flatMap(Hosted::descriptor)
                 .ifPresent(descriptor -> {
                     wake(nowNanos);

@@ -119,7 +119,7 @@ final class Proxy extends AbstractBehavior<Proxy.Command> {
                         request.requestId(),
                         answer.reply(),
                         answer.fresher(),
-                        answer.leaseholder()));
+                        answer.leaseholder(), answer.isGlobal(), answer.observed()));
     }
 
     private Behavior<Command> onPeerGone(PeerGone gone) {

@@ -1,5 +1,9 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.sql.catalog.CatalogKeys;
+import io.biplane.sql.catalog.TableDescriptor;
+import java.util.TreeMap;
+import java.math.BigDecimal;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.sql.catalog.CatalogSnapshot;
@@ -31,6 +35,12 @@ public final class CatalogCache {
     private Optional<CatalogSnapshot> snapshot = Optional.empty();
     private CatalogSnapshot lastLoaded = CatalogSnapshot.INITIAL;
     private long invalidationCount;
+
+    /** When a version of a descriptor was written, or later. */
+    private record Written(long version, BigDecimal at) {}
+
+    /** By table id, for the tables that have been asked about. */
+    private final TreeMap<Long, Written> written = new TreeMap<>();
 
     /** @param isLeased whether the server would have heard of a schema change that is done */
     public CatalogCache(CatalogStore store, BooleanSupplier isLeased) {
@@ -76,6 +86,18 @@ public final class CatalogCache {
      */
     public Promise<CatalogSnapshot> newest(KvConnection connection, WorkCounters work) {
         return load(connection, work);
+    }
+
+    /** A time from which a table's rows are as its descriptor says. It is read once per version. */
+    public Promise<BigDecimal> validFrom(TableDescriptor table, KvConnection connection) {
+        Written known = written.get(table.id());
+        if (known != null && known.version() >= table.version()) {
+            return Promise.ready(known.at());
+        }
+        KvTransaction transaction = connection.begin(TxnOptions.implicit(true, 0));
+        Promise<BigDecimal> at = transaction.writeTime(CatalogKeys.descriptor(store.tenantPrefix(), table.id()));
+        at.onComplete(_ -> transaction.rollback());
+        return at.then(time -> written.put(table.id(), new Written(table.version(), time)));
     }
 
     /** Reads may be in doubt like any statement's; then the load starts again. */

@@ -19,6 +19,11 @@ public interface KvConnection {
         return Timestamp.ZERO;
     }
 
+    /** A transaction that only reads, at the newest time that its first key's nearest replica can serve. */
+    default KvTransaction beginWithin(StalenessBound bound) {
+        return begin(TxnOptions.asOf(bound.newest()));
+    }
+
     /** A key as a path, such as {@code /Tenant/3/Table/104}. */
     default String print(Key key) {
         return key.toString();

@@ -1,5 +1,8 @@
 package io.biplane.sql.session;
 
+import io.biplane.base.async.Async;
+import io.biplane.sql.plan.PhysicalPlan;
+import io.biplane.sql.exec.StalenessBound;
 import io.biplane.base.async.Promise;
 import io.biplane.base.key.Timestamp;
 import io.biplane.sql.ast.Expr;
@@ -55,8 +58,7 @@ final class PastReads {
         this.bounds = bounds;
     }
 
-    /** The time that the clause names, which must not be in the future. */
-    Timestamp time(Expr clause) {
+    private void checkNotReader(Expr clause) {
         if (server.environment().readerTime().isPresent()) {
             throw SqlError.of(
                             SqlState.FEATURE_NOT_SUPPORTED,
@@ -65,6 +67,11 @@ final class PastReads {
                     .hint("Leave the clause out: a reader always reads at a replicated time.")
                     .toException();
         }
+    }
+
+    /** The time that the clause names, which must not be in the future. */
+    Timestamp time(Expr clause) {
+        checkNotReader(clause);
         Timestamp at = timeOrFuture(clause);
         Timestamp now = server.environment().now();
         if (at.isAfter(now)) {
@@ -79,6 +86,9 @@ final class PastReads {
 
     /** The same for a time on another cluster's clock. */
     Timestamp timeOrFuture(Expr clause) {
+        if (BoundedStaleness.call(clause).isPresent()) {
+            throw BoundedStaleness.misplaced(clause);
+        }
         Scalar scalar = Binder.constant(
                 clause, "AS OF SYSTEM TIME", view.sessionVariables().textSettings());
         Object value = view.evaluate(scalar);
@@ -92,10 +102,10 @@ final class PastReads {
 
     /**
      * The time at which a statement reads in a transaction of its own; empty if it has no clause,
-     * or repeats that of the open transaction. In a reader virtual cluster it needs no clause.
+     * one of bounded staleness, or that of the open transaction. In a reader virtual cluster it needs no clause.
      */
     Optional<Timestamp> ownTime(Statement statement) {
-        if (!(statement instanceof Statement.Select select)) {
+        if (!(statement instanceof Statement.Select select) || BoundedStaleness.clauseOf(statement).isPresent()) {
             return Optional.empty();
         }
         if (select.body() instanceof Query.Block block && block.asOf().isPresent()) {
@@ -135,6 +145,24 @@ final class PastReads {
                     .toException();
         }
         return Optional.of(at);
+    }
+
+    /**
+     * Begins the transaction of a query with bounded staleness. That is planned by the present
+     * descriptor, so it reads no earlier than that was written.
+     */
+    Promise<KvTransaction> beginBounded(Expr.FunctionCall clause, PhysicalPlan plan) {
+        checkNotReader(clause);
+        if (transaction.past().isPresent() || (transaction.open().isPresent() && !transaction.isOfBatch())) {
+            throw BoundedStaleness.misplaced(clause);
+        }
+        StalenessBound bound = BoundedStaleness.evaluate(clause, view, server.environment().now());
+        BoundedStaleness.checkPlan(plan, clause);
+        return bounds.cancellation()
+                .orCancelled(Async.fold(plan.tables(), bound, (narrowed, table) -> server.catalogCache()
+                        .validFrom(table, connection)
+                        .map(at -> narrowed.notBefore(SystemTime.of(at)))))
+                .map(connection::beginWithin);
     }
 
     /** Begins a transaction at a time. It holds nothing, so it need not be ended. */

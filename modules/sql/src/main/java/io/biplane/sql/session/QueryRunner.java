@@ -1,5 +1,6 @@
 package io.biplane.sql.session;
 
+import io.biplane.sql.ast.Expr;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
@@ -131,6 +132,10 @@ final class QueryRunner {
                             then,
                             new Run(request, parameters, then.startMicros(), work, statistics)));
         }
+        Optional<Expr.FunctionCall> bounded = BoundedStaleness.clauseOf(request.statement());
+        if (bounded.isPresent()) {
+            return runBounded(bounded.get(), new Run(request, parameters, view.statementStartMicros(), work, statistics));
+        }
         Optional<TransactionScope.Open> open = transaction.open();
         if (open.isEmpty()) {
             Run run = new Run(request, parameters, view.statementStartMicros(), work, statistics);
@@ -245,6 +250,7 @@ final class QueryRunner {
                         .open()
                         .map(TransactionScope.Open::isReadOnly)
                         .orElseGet(variables::isReadOnly)
+                || BoundedStaleness.clauseOf(run.request().statement()).isPresent()
                 || past.ownTime(run.request().statement()).isPresent();
     }
 
@@ -258,6 +264,18 @@ final class QueryRunner {
             return execute(run, compiled, catalog, kv, true)
                     .map(outcome ->
                             result(compiled, run.request().statement(), outcome, run.work()));
+        });
+    }
+
+    private Promise<StatementResult> runBounded(Expr.FunctionCall clause, Run run) {
+        Statement statement = run.request().statement();
+        return plans.plan(run.request(), Optional.empty(), run.work()).flatMap(compiled -> {
+            PlanSource.checkColumns(run.request().described(), compiled.columns());
+            checkMayRun(compiled, statement, true);
+            return past.beginBounded(clause, compiled.plan())
+                    .map(kv -> new CountingTransaction(kv, bounds.resources(run.work())))
+                    .flatMap(kv -> execute(run, compiled, Optional.empty(), kv, true))
+                    .map(outcome -> result(compiled, statement, outcome, run.work()));
         });
     }
 

@@ -40,6 +40,13 @@ public final class SystemTime {
                 .add(BigDecimal.valueOf(at.logical(), LOGICAL_DIGITS));
     }
 
+    /** The inverse of {@link #decimal}. */
+    static Timestamp of(BigDecimal nanos) {
+        BigDecimal wall = nanos.setScale(0, RoundingMode.FLOOR);
+        BigDecimal logical = nanos.subtract(wall).movePointRight(LOGICAL_DIGITS);
+        return new Timestamp(wall.longValueExact(), logical.intValueExact());
+    }
+
     /** A TIMESTAMP value, rounded down. */
     public static long timestamp(Timestamp at) {
         return Math.floorDiv(at.wallNanos(), NANOS_PER_MICRO) - TimestampText.EPOCH_MICROS;
@@ -77,9 +84,7 @@ public final class SystemTime {
             if (!(decimal.get() instanceof BigDecimal nanos)) {
                 throw invalid("value is out of range");
             }
-            BigDecimal wall = nanos.setScale(0, RoundingMode.FLOOR);
-            BigDecimal logical = nanos.subtract(wall).movePointRight(LOGICAL_DIGITS);
-            return new Timestamp(wall.longValueExact(), logical.intValueExact());
+            return of(nanos);
         }
         Optional<Object> micros = parse(text, Kind.TIMESTAMPTZ, style);
         if (micros.isPresent()) {

@@ -1,5 +1,10 @@
 package io.biplane.sqlserver.transaction;
 
+import io.biplane.kv.route.FollowerReads;
+import io.biplane.kv.api.Locking;
+import java.util.function.UnaryOperator;
+import io.biplane.sql.exec.StalenessBound;
+import io.biplane.base.async.Unit;
 import akka.actor.typed.ActorRef;
 
 import io.biplane.base.async.Promise;
@@ -121,6 +126,16 @@ public final class KvPort implements KvConnection {
     }
 
     @Override
+    public KvTransaction beginWithin(StalenessBound bound) {
+        Locking wait = new Locking(
+                Locking.Strength.NONE, bound.isNearestOnly() ? Locking.Wait.NOWAIT : Locking.Wait.BLOCK, 0);
+        return new LeafReads(
+                this,
+                new LeafState(bound.oldest(), Timestamp.ZERO),
+                batch -> batch.withDeadline(bound.newest()).withLocking(wait));
+    }
+
+    @Override
     public Timestamp uncertainTo() {
         return setup.clock().peek().plusNanos(setup.maxOffsetNanos());
     }
@@ -132,7 +147,7 @@ public final class KvPort implements KvConnection {
 
     /** Reads by the state of a transaction that lives elsewhere, or will adopt them. */
     public LeafTransaction leaf(LeafState state) {
-        return new LeafReads(this, state);
+        return new LeafReads(this, state, UnaryOperator.identity());
     }
 
     /** Asks who serves spans; the answer goes to {@code replyTo}. */
@@ -194,6 +209,25 @@ public final class KvPort implements KvConnection {
     /** Ends a transaction that has locks and sends no commit. */
     void rollback(TxnId txn) {
         setup.client().tell(new KvClient.Rollback(txn));
+    }
+
+    /** Whether a time lies ahead of the node's clock, which does not follow it. */
+    boolean isAhead(Timestamp at) {
+        return at.isSynthetic() && at.isAfter(setup.clock().peek());
+    }
+
+    /** Completes once the node's clock has passed a time. */
+    Promise<Unit> commitWait(Timestamp at) {
+        if (!isAhead(at)) {
+            return Promise.done();
+        }
+        long id = ++lastRequestId;
+        Promise<BatchReply> promise = Promise.pending();
+        pending.put(id, promise);
+        TxnId wait = setup.ids().nextTxn();
+        onSend.accept(wait);
+        setup.client().tell(new KvClient.CommitWait(at, wait, id, answers));
+        return promise.unit();
     }
 
     /** A batch is not sent again. It is answered all the same. */
@@ -290,7 +324,7 @@ public final class KvPort implements KvConnection {
                                 + " on row " + KeyPrinter.print(key));
             case BatchReply.TxnAborted aborted -> SqlError.restart(abortedError(aborted));
             case BatchReply.Rejected(String message) ->
-                SqlError.of(SqlState.UNCATEGORIZED, message);
+                SqlError.of(message.startsWith(FollowerReads.UNSATISFIED_BOUND) ? SqlState.UNSATISFIABLE_BOUNDED_STALENESS : SqlState.UNCATEGORIZED, message);
             case BatchReply.ConditionFailed(Key key, var _) ->
                 SqlError.restart("condition failed at " + key);
             case BatchReply.Ok _,

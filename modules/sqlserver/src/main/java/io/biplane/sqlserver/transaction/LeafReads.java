@@ -1,5 +1,7 @@
 package io.biplane.sqlserver.transaction;
 
+import io.biplane.kv.api.BatchRequest;
+import java.util.function.UnaryOperator;
 import io.biplane.base.async.Promise;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
@@ -27,10 +29,13 @@ import java.util.function.Consumer;
 final class LeafReads implements LeafTransaction {
     private final KvPort port;
     private final LeafState state;
+    private final UnaryOperator<BatchRequest> options;
     private final Consumer<ObservedTimestamp> observer;
     private final List<Span> readSpans = new ArrayList<>();
 
-    LeafReads(KvPort port, LeafState state) {
+    /** @param options adds to the header of each batch */
+    LeafReads(KvPort port, LeafState state, UnaryOperator<BatchRequest> options) {
+        this.options = options;
         this.port = port;
         this.state = state;
         this.observer = port.leafObserver();
@@ -69,7 +74,7 @@ final class LeafReads implements LeafTransaction {
     }
 
     private Promise<List<KvResponse>> read(List<KvRequest> requests) {
-        Promise<BatchReply> sent = port.send(requests, state.readAt(), state.uncertainTo());
+        Promise<BatchReply> sent = port.send(options.apply(port.batch(requests, state.readAt(), state.uncertainTo())));
         if (state.observesClocks()) {
             port.observeLast(observer);
         }

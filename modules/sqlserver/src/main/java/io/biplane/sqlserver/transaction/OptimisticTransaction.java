@@ -86,6 +86,15 @@ final class OptimisticTransaction implements KvTransaction {
     /** Whether a read has left no mark of this transaction, and so pushes its writes. */
     private boolean hasUnmarkedReads;
 
+    /**
+     * The latest time of its earlier snapshots. It lies in the future if it has locked a row of a
+     * global table. Later snapshots do not go below it, and the commit waits for it.
+     */
+    private Timestamp readUpTo = Timestamp.ZERO;
+
+    /** The latest time at which a key that it has locked for a write can be written at first. */
+    private Timestamp lockedAt = Timestamp.ZERO;
+
     private Stage stage = Unsent.OPEN;
 
     /** How far it has come. */
@@ -300,9 +309,9 @@ final class OptimisticTransaction implements KvTransaction {
                     writes.allMatch(locks::coversWrite)
                             ? spans.stream().map(KvRequest.Refresh::mark).toList()
                             : held);
-            return locks.precede(held.getFirst().since())
+            return locks.precede(held.getFirst().since()) && !port.isAhead(lockedAt)
                     ? Promise.done()
-                    : verify(held, port.setup().clock().now());
+                    : verify(held, port.setup().clock().now().max(lockedAt));
         });
     }
 
@@ -350,6 +359,9 @@ final class OptimisticTransaction implements KvTransaction {
         if (choosing.isPresent()) {
             return choosing.get().flatMap(chosen -> read(requests, lock));
         }
+        if (port.isAhead(readUpTo)) {
+            snapshot = snapshotOrNow();
+        }
         if (snapshot.isChosen()) {
             Snapshot sent = snapshot;
             List<ObservedTimestamp> carried = observed.toSend();
@@ -379,7 +391,12 @@ final class OptimisticTransaction implements KvTransaction {
         if (!reply.isComplete()) {
             port.observeLast(readings::add);
         }
-        return unlessAbandoned(reply).then(_ -> readings.forEach(observed::add));
+        return unlessAbandoned(reply).then(answer -> {
+            readings.forEach(observed::add);
+            if (lock.strength().isForWrite() && answer instanceof BatchReply.Ok ok) {
+                lockedAt = lockedAt.max(ok.at());
+            }
+        });
     }
 
     private <T> Promise<T> unlessAbandoned(Promise<T> read) {
@@ -513,7 +530,7 @@ final class OptimisticTransaction implements KvTransaction {
         if (snapshot.isChosen()) {
             return snapshot;
         }
-        Timestamp now = port.setup().clock().now();
+        Timestamp now = port.setup().clock().now().max(readUpTo);
         return new Snapshot(now, doubtEnd().max(now));
     }
 
@@ -530,6 +547,7 @@ final class OptimisticTransaction implements KvTransaction {
         abandonReads();
         forgetReadsFrom(0);
         observed.clear();
+        readUpTo = readUpTo.max(snapshot.readAt());
         snapshot = Snapshot.NOT_CHOSEN;
     }
 
@@ -586,11 +604,12 @@ final class OptimisticTransaction implements KvTransaction {
             rollBack();
             readSpans.subList(readCount, readSpans.size()).clear();
             fixed = Optional.empty();
+            readUpTo = readUpTo.max(snapshot.readAt());
             if (readCount == 0) {
                 snapshot = new Snapshot(Timestamp.ZERO, snapshot.uncertainTo());
                 return Promise.ready(true);
             }
-            Timestamp now = port.setup().clock().now();
+            Timestamp now = port.setup().clock().now().max(readUpTo);
             return refresh(now, new BatchReply.Uncertain(now))
                     .map(moved -> true)
                     .recover(
@@ -706,7 +725,10 @@ final class OptimisticTransaction implements KvTransaction {
         stage = Unsent.ENDED;
         Promise<CommitResult> result = commitUnderLease();
         result.onComplete(outcome -> locks.release());
-        return result;
+        Timestamp seen = readUpTo.max(snapshot.readAt());
+        return port.isAhead(seen)
+                ? result.flatMap(outcome -> port.commitWait(seen).map(_ -> outcome))
+                : result;
     }
 
     private Promise<CommitResult> commitUnderLease() {

@@ -1,5 +1,6 @@
 package io.biplane.testbed.metrics;
 
+import io.biplane.kv.change.KvMeasurement;
 import io.biplane.base.id.NodeId;
 import io.biplane.kernel.network.PacketView;
 import io.biplane.kernel.trace.Measurement;
@@ -129,6 +130,8 @@ public final class MetricRegistry {
             server(host, SYSTEM).ifPresent(server -> server.onReplication(stream));
         } else if (measurement instanceof LeaseMeasurement.Campaigned && cluster.has(host)) {
             process(host).store().onCampaign();
+        } else if (measurement instanceof KvMeasurement kv && cluster.has(host)) {
+            process(host).store().onKv(kv);
         } else if (measurement instanceof NonVoterMeasurement step && cluster.has(host)) {
             process(host).store().onNonVoter(step);
         } else if (measurement instanceof AdmissionMeasurement admission && cluster.has(host)) {

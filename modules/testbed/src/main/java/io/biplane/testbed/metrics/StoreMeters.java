@@ -1,5 +1,6 @@
 package io.biplane.testbed.metrics;
 
+import io.biplane.kv.change.KvMeasurement;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kvserver.change.AdmissionMeasurement;
 import io.biplane.kvserver.change.KvServerChange;
@@ -71,6 +72,15 @@ final class StoreMeters {
                     case REMOVED -> Metric.QUEUE_REPLICATE_REMOVENONVOTERREPLICA;
                     case PROMOTED -> Metric.QUEUE_REPLICATE_NONVOTERPROMOTIONS;
                     case DEMOTED -> Metric.QUEUE_REPLICATE_VOTERDEMOTIONS;
+                },
+                1);
+    }
+
+    void onKv(KvMeasurement measurement) {
+        meters.add(
+                switch (measurement) {
+                    case COMMIT_WAIT -> Metric.TXN_COMMIT_WAITS;
+                    case FOLLOWER_READ -> Metric.FOLLOWER_READS_SUCCESS_COUNT;
                 },
                 1);
     }

@@ -56,6 +56,8 @@ final class ZoneBinder {
                 .ifPresent(count -> values.put(ZoneField.NUM_VOTERS, count.toString()));
         fields.optional(ZoneKeys.VOTER_CONSTRAINTS)
                 .ifPresent(text -> values.put(ZoneField.VOTER_CONSTRAINTS, text));
+        fields.optional(ZoneKeys.GLOBAL_READS)
+                .ifPresent(isOn -> values.put(ZoneField.GLOBAL_READS, isOn.toString()));
         fields.optional(ZoneKeys.GC_TTL_SECONDS)
                 .ifPresent(ttl -> values.put(ZoneField.GC_TTL_SECONDS, ttl.toString()));
         fields.optional(ZoneKeys.RANGE_MAX_BYTES)

@@ -53,6 +53,10 @@ public final class ZoneKeys {
             ZoneField.LEASE_PREFERENCES.toString(),
             quoted(ZoneField.LEASE_PREFERENCES, "[[+region=us-east]]"),
             "Which replica should have the lease, the best first. A table that sets it sets constraints too, if only to \"[]\".");
+    public static final SchemaKey<Boolean> GLOBAL_READS = optional(
+            ZoneField.GLOBAL_READS.toString(),
+            Names.BOOLEAN,
+            "Whether any replica serves consistent reads, as in a GLOBAL table. Writes then take about 800 ms. Default: false.");
     public static final SchemaKey<Integer> GC_TTL_SECONDS = optional(
             ZoneField.GC_TTL_SECONDS.toString(),
             Quantities.count("ttl-seconds", 1, 1_000_000_000),
@@ -71,6 +75,7 @@ public final class ZoneKeys {
             CONSTRAINTS,
             VOTER_CONSTRAINTS,
             LEASE_PREFERENCES,
+            GLOBAL_READS,
             GC_TTL_SECONDS,
             RANGE_MAX_BYTES);
 
