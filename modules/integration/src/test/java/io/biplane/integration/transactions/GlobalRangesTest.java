@@ -3,6 +3,7 @@ package io.biplane.integration.transactions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.random.Latency;
+import io.biplane.integration.fixture.TestClient;
 import io.biplane.integration.fixture.TestCluster;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.testbed.cluster.ClusterConfig;
@@ -10,7 +11,6 @@ import io.biplane.testbed.cluster.NodeConfig;
 import io.biplane.testbed.cluster.VirtualClusterConfig;
 import io.biplane.testbed.metrics.MetricRegistry;
 import io.biplane.testbed.metrics.NodeMetrics;
-import io.biplane.integration.fixture.TestClient;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,8 +43,11 @@ class GlobalRangesTest {
         test.rows("main", "INSERT INTO g SELECT generate_series(1, 9), 0");
         test.rows("main", "INSERT INTO t VALUES (1, 1, 1), (2, 2, 2), (3, 3, 3), (4, 4, 4)");
         for (String table : List.of("g", "t", "child")) {
-            test.rows("main", "ALTER TABLE " + table + " CONFIGURE ZONE USING global_reads = " + !table.equals("t")
-                    + ", constraints = '[]', lease_preferences = '[[+region=r1]]'");
+            test.rows(
+                    "main",
+                    "ALTER TABLE " + table + " CONFIGURE ZONE USING global_reads = "
+                            + !table.equals("t")
+                            + ", constraints = '[]', lease_preferences = '[[+region=r1]]'");
         }
         test.runFor(3);
         test.sim.network().betweenRegions(Latency.fixed(33 * MILLIS));
@@ -66,7 +69,13 @@ class GlobalRangesTest {
     private static List<Done> start(String node, String sql) {
         long start = test.sim.nowNanos();
         List<Done> done = new ArrayList<>();
-        test.cluster.node(node).runSql("main", sql, result -> done.add(new Done(text(result), (test.sim.nowNanos() - start) / MILLIS)));
+        test.cluster
+                .node(node)
+                .runSql(
+                        "main",
+                        sql,
+                        result -> done.add(
+                                new Done(text(result), (test.sim.nowNanos() - start) / MILLIS)));
         return done;
     }
 
@@ -107,7 +116,8 @@ class GlobalRangesTest {
         assertThat(await(write).millis()).isBetween(800L, 820L);
         assertThat(sum("txn_commit_waits")).isEqualTo(waits + 2);
         test.runFor(0.5);
-        for (String read : List.of("SELECT v FROM g WHERE k = 1", "SELECT max(v) FROM g WHERE k < 2")) {
+        for (String read :
+                List.of("SELECT v FROM g WHERE k = 1", "SELECT max(v) FROM g WHERE k < 2")) {
             Done local = run("n3", read);
             assertThat(local.text()).isEqualTo("[[1]]");
             assertThat(local.millis()).isLessThan(10);
@@ -133,7 +143,8 @@ class GlobalRangesTest {
         test.runFor(0.4);
         assertThat(run("n1", "UPDATE t SET w = 0 WHERE k = 4").millis()).isLessThan(150);
 
-        assertThat(writes).allSatisfy(write -> assertThat(await(write).millis()).isBetween(800L, 1300L));
+        assertThat(writes)
+                .allSatisfy(write -> assertThat(await(write).millis()).isBetween(800L, 1300L));
         assertThat(run("n2", "SELECT v FROM g WHERE k = 3").text()).isEqualTo("[[4]]");
     }
 
@@ -156,10 +167,13 @@ class GlobalRangesTest {
         for (String level : List.of("SERIALIZABLE", "READ COMMITTED")) {
             int parent = level.equals("SERIALIZABLE") ? 2 : 3;
             remover.execute("SET default_transaction_isolation = '" + level + "'");
-            List<Done> child = start("n1", "INSERT INTO child VALUES (" + parent + ", " + parent + ")");
+            List<Done> child =
+                    start("n1", "INSERT INTO child VALUES (" + parent + ", " + parent + ")");
             test.runFor(0.4);
 
-            assertThat(text(remover.execute("DELETE FROM t WHERE k = " + parent))).as(level).contains("23503");
+            assertThat(text(remover.execute("DELETE FROM t WHERE k = " + parent)))
+                    .as(level)
+                    .contains("23503");
             assertThat(await(child).text()).isEqualTo("[]");
         }
     }
@@ -172,7 +186,8 @@ class GlobalRangesTest {
         run("n1", "UPDATE t SET w = 5 WHERE k = 1");
         test.runFor(1);
 
-        for (String bound : List.of("with_max_staleness('48h')", "with_min_timestamp(now() - INTERVAL '10s', true)")) {
+        for (String bound : List.of(
+                "with_max_staleness('48h')", "with_min_timestamp(now() - INTERVAL '10s', true)")) {
             Done stale = run("n3", read.formatted(bound));
             assertThat(stale.text()).isEqualTo("[[1]]");
             assertThat(stale.millis()).isLessThan(10);
@@ -180,10 +195,12 @@ class GlobalRangesTest {
         Done fresh = run("n3", read.formatted("with_max_staleness('100ms')"));
         assertThat(fresh.text()).isEqualTo("[[5]]");
         assertThat(fresh.millis()).isGreaterThanOrEqualTo(66);
-        assertThat(run("n3", read.formatted("with_max_staleness('100ms', true)")).text())
+        assertThat(run("n3", read.formatted("with_max_staleness('100ms', true)"))
+                        .text())
                 .contains("XCUBS", "could not be satisfied by a local resolved timestamp");
         test.runFor(3);
-        assertThat(run("n3", read.formatted("with_max_staleness('48h')")).text()).isEqualTo("[[5]]");
+        assertThat(run("n3", read.formatted("with_max_staleness('48h')")).text())
+                .isEqualTo("[[5]]");
     }
 
     @Test
@@ -192,26 +209,35 @@ class GlobalRangesTest {
         run("n1", "INSERT INTO young VALUES (1, 7)");
         run("n1", "CREATE UNIQUE INDEX ON young (v)");
 
-        assertThat(run("n1", "SELECT k FROM young AS OF SYSTEM TIME with_max_staleness('1h') WHERE v = 7").text())
+        assertThat(run(
+                                "n1",
+                                "SELECT k FROM young AS OF SYSTEM TIME with_max_staleness('1h') WHERE v = 7")
+                        .text())
                 .isEqualTo("[[1]]");
     }
 
     @Test
     void when_boundedStalenessIsMisused_then_itIsRefused() {
         String from = "SELECT w FROM t AS OF SYSTEM TIME ";
-        for (String where : List.of("", " WHERE k IN (1, 2)", " WHERE v = 1", " WHERE k = (SELECT max(k) FROM g)")) {
+        for (String where : List.of(
+                "", " WHERE k IN (1, 2)", " WHERE v = 1", " WHERE k = (SELECT max(k) FROM g)")) {
             assertThat(run("n1", from + "with_max_staleness('1s')" + where).text())
                     .contains("0A000", "may touch more than one row or require an index join");
         }
-        for (String bound : List.of("with_max_staleness('-1s')", "with_max_staleness(NULL)", "with_min_timestamp(now() + INTERVAL '1s')")) {
+        for (String bound : List.of(
+                "with_max_staleness('-1s')",
+                "with_max_staleness(NULL)",
+                "with_min_timestamp(now() + INTERVAL '1s')")) {
             assertThat(run("n1", from + bound + " WHERE k = 1").text()).contains("22023");
         }
         TestClient client = test.client("client");
         client.connect("n1", "main");
-        assertThat(text(client.execute("BEGIN AS OF SYSTEM TIME with_max_staleness('1s')"))).contains("0A000");
+        assertThat(text(client.execute("BEGIN AS OF SYSTEM TIME with_max_staleness('1s')")))
+                .contains("0A000");
         client.execute("ROLLBACK");
         client.execute("BEGIN");
-        assertThat(text(client.execute(from + "with_max_staleness('1s') WHERE k = 1"))).contains("0A000");
+        assertThat(text(client.execute(from + "with_max_staleness('1s') WHERE k = 1")))
+                .contains("0A000");
         client.execute("ROLLBACK");
     }
 }

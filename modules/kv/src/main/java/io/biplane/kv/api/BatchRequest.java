@@ -207,7 +207,9 @@ public record BatchRequest(
      * {@link #deadline}. With {@link Locking.Wait#NOWAIT} only the nearest one may serve it.
      */
     public boolean hasBoundedStaleness() {
-        return isHistorical() && !deadline().equals(Timestamp.MAX) && requests.stream().allMatch(KvRequest::returnsRows);
+        return isHistorical()
+                && !deadline().equals(Timestamp.MAX)
+                && requests.stream().allMatch(KvRequest::returnsRows);
     }
 
     /** Whether any request writes. */

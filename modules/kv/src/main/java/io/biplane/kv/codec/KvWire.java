@@ -1,7 +1,5 @@
 package io.biplane.kv.codec;
 
-import io.biplane.kv.api.BatchReply;
-import java.util.Optional;
 import akka.actor.typed.ActorRef;
 
 import io.biplane.base.id.NodeId;
@@ -11,11 +9,13 @@ import io.biplane.kernel.wire.WireCodec;
 import io.biplane.kernel.wire.WireReader;
 import io.biplane.kernel.wire.WireWriter;
 import io.biplane.kv.api.BatchAnswer;
+import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.server.KvServerProtocol.Forwarded;
 import io.biplane.kv.server.KvServerProtocol.Proxied;
 
 import java.util.List;
+import java.util.Optional;
 
 /** Codecs of what kv-servers and their clients on other nodes say to each other. */
 public final class KvWire {
@@ -58,7 +58,8 @@ public final class KvWire {
     private static void write(BatchAnswer answer, WireWriter out) {
         out.varint(answer.requestId());
         ReplyCodec.write(out, answer.reply());
-        out.u8((answer.fresher().isPresent() ? HAS_RANGE : 0) | (answer.isGlobal() ? IS_GLOBAL : 0));
+        out.u8((answer.fresher().isPresent() ? HAS_RANGE : 0)
+                | (answer.isGlobal() ? IS_GLOBAL : 0));
         answer.fresher().ifPresent(range -> RangeCodec.write(out, range));
         ReplyCodec.writeNode(out, answer.leaseholder());
     }
@@ -70,7 +71,9 @@ public final class KvWire {
         return new BatchAnswer(
                 requestId,
                 reply,
-                (flags & HAS_RANGE) != 0 ? Optional.of(RangeCodec.readDescriptor(in)) : Optional.empty(),
+                (flags & HAS_RANGE) != 0
+                        ? Optional.of(RangeCodec.readDescriptor(in))
+                        : Optional.empty(),
                 ReplyCodec.readNode(in),
                 (flags & IS_GLOBAL) != 0,
                 List.of());

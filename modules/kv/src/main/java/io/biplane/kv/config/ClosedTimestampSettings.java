@@ -1,7 +1,7 @@
 package io.biplane.kv.config;
 
-import io.biplane.settings.registry.LiveSettings;
 import io.biplane.settings.kv.Nanos;
+import io.biplane.settings.registry.LiveSettings;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
 
@@ -30,14 +30,15 @@ public final class ClosedTimestampSettings {
     private ClosedTimestampSettings() {}
 
     /**
-     * How far ahead of its clock a global range closes timestamps: a reader's uncertainty, a buffer,
-     * and the time that Raft or the side transport takes to a follower. It is 800 ms by default.
-     * Source: cockroachdb/cockroach#142721.
+     * How far ahead of its clock a global range closes timestamps: a reader's uncertainty, a
+     * buffer, and the time that Raft or the side transport takes to a follower. It is 800 ms by
+     * default. Source: cockroachdb/cockroach#142721.
      */
     public static long leadNanos(LiveSettings settings, long maxOffsetNanos) {
         long override = settings.value(LEAD_OVERRIDE).toNanos();
         long byRaft = ROUND_TRIP_NANOS * 3 / 2 + 20 * Nanos.MILLIS;
-        long bySideTransport = ROUND_TRIP_NANOS / 2 + settings.value(SIDE_TRANSPORT_INTERVAL).toNanos();
+        long bySideTransport =
+                ROUND_TRIP_NANOS / 2 + settings.value(SIDE_TRANSPORT_INTERVAL).toNanos();
         return override > 0
                 ? override
                 : maxOffsetNanos + 25 * Nanos.MILLIS + Math.max(byRaft, bySideTransport);

@@ -28,7 +28,8 @@ import java.util.Optional;
 @NullMarked
 public final class FollowerReads {
     /** How the refusal begins when the nearest replica cannot serve a bounded-staleness read. */
-    public static final String UNSATISFIED_BOUND = "bounded staleness read with minimum timestamp bound of ";
+    public static final String UNSATISFIED_BOUND =
+            "bounded staleness read with minimum timestamp bound of ";
 
     private static final Setting<Boolean> ENABLED =
             Setting.bool("kv.closed_timestamp.follower_reads.enabled", SettingScope.SYSTEM_VISIBLE);
@@ -59,7 +60,8 @@ public final class FollowerReads {
                 && settings.value(ENABLED)
                 && batch.requests().stream()
                         .allMatch(request -> isOwnRead(batch, request)
-                                || (request instanceof KvRequest.Refresh && !batch.readAt().isZero()));
+                                || (request instanceof KvRequest.Refresh
+                                        && !batch.readAt().isZero()));
     }
 
     /** Another cluster's keys may be a standby's, whose history arrives below closed timestamps. */
@@ -71,7 +73,9 @@ public final class FollowerReads {
     /** Whether a batch is old enough to be sent to the nearest replica. */
     static boolean isLikely(BatchRequest batch, LiveSettings settings, HybridClock clock) {
         return isEligible(batch, settings)
-                && (batch.hasBoundedStaleness() || clock.peek().wallNanos() - batch.readAt().wallNanos() >= lagNanos(settings));
+                && (batch.hasBoundedStaleness()
+                        || clock.peek().wallNanos() - batch.readAt().wallNanos()
+                                >= lagNanos(settings));
     }
 
     /** The replica on this node, or else the nearest by locality; on a tie the leaseholder. */

@@ -1,8 +1,5 @@
 package io.biplane.kv.route;
 
-import io.biplane.kv.txn.CommitWaits;
-import io.biplane.kv.change.KvMeasurement;
-import io.biplane.base.key.Timestamp;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
@@ -15,6 +12,7 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import io.biplane.base.collect.Lookup;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.key.Span;
+import io.biplane.base.key.Timestamp;
 import io.biplane.kernel.actor.ReceiveByClass;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kernel.host.Transport;
@@ -26,9 +24,11 @@ import io.biplane.kv.api.ObservedTimestamp;
 import io.biplane.kv.api.TxnId;
 import io.biplane.kv.api.TxnMeta;
 import io.biplane.kv.change.Asked;
+import io.biplane.kv.change.KvMeasurement;
 import io.biplane.kv.change.KvStage;
 import io.biplane.kv.clock.HybridClock;
 import io.biplane.kv.server.KvServerProtocol;
+import io.biplane.kv.txn.CommitWaits;
 import io.biplane.kv.txn.Coordinator;
 import io.biplane.kv.txn.Pusher;
 import io.biplane.kv.txn.Routed;
@@ -270,7 +270,8 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
         return carryOut();
     }
 
-    private void answerAfter(Timestamp at, TxnId batch, BatchAnswer answer, ActorRef<BatchAnswer> caller) {
+    private void answerAfter(
+            Timestamp at, TxnId batch, BatchAnswer answer, ActorRef<BatchAnswer> caller) {
         Runnable finish = () -> {
             services.reached(KvStage.FINISHED, batch, "");
             caller.tell(answer);

@@ -48,7 +48,8 @@ final class Locator {
             Span piece = isWithin ? span : new Span(span.start(), rangeEnd);
             // The nearest replica of a global range serves as well as its leaseholder.
             boolean isGlobal = cache.isGlobal(entry.get().descriptor().id());
-            question.places.add(new KvClient.Place(piece, entry.get().leaseholder().filter(_ -> !isGlobal)));
+            question.places.add(
+                    new KvClient.Place(piece, entry.get().leaseholder().filter(_ -> !isGlobal)));
             if (!isWithin) {
                 question.left.addFirst(new Span(rangeEnd, span.end()));
             }

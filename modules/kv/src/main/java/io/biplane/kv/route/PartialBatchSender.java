@@ -151,7 +151,9 @@ final class PartialBatchSender {
                 .filter(node -> !Buggify.at(BuggifyPoint.ROUTING_HOLDER_FORGOTTEN));
         partial.begin(
                 FollowerReads.isLikely(partial.batch, settings, clock)
-                        || (cache.isGlobal(partial.range().id()) && FollowerReads.isEligibleIfGlobal(partial.batch, settings))
+                                || (cache.isGlobal(partial.range().id())
+                                        && FollowerReads.isEligibleIfGlobal(
+                                                partial.batch, settings))
                         ? FollowerReads.nearest(partial.range(), holder, nodes)
                         : holder,
                 peers);

@@ -1,8 +1,7 @@
 package io.biplane.kv.route;
 
-import io.biplane.base.id.RangeId;
-import java.util.TreeSet;
 import io.biplane.base.id.NodeId;
+import io.biplane.base.id.RangeId;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
@@ -13,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * What a client knows of where ranges are and who leads them. May be stale; answers of replicas

@@ -14,9 +14,9 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
- * Holds replies until the node's clock has passed their {@linkplain Timestamp#isSynthetic synthetic}
- * timestamps. From then on the time lies within the uncertainty interval of every new transaction,
- * which makes global tables linearizable. Locks are not held meanwhile.
+ * Holds replies until the node's clock has passed their {@linkplain Timestamp#isSynthetic
+ * synthetic} timestamps. From then on the time lies within the uncertainty interval of every new
+ * transaction, which makes global tables linearizable. Locks are not held meanwhile.
  *
  * <p>Source: CockroachDB "Non-blocking transactions"; Corbett et al., "Spanner" (2012), §4.1.2.
  */

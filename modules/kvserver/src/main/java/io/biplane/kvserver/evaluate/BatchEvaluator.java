@@ -105,7 +105,9 @@ public final class BatchEvaluator {
         for (KvRequest request : batch.requests()) {
             intents.addConflicts(batch, request.span(), upTo, met);
         }
-        return met.stream().map(intent -> Timestamp.of(intent.at().wallNanos() - 1)).reduce(upTo, Timestamp::min);
+        return met.stream()
+                .map(intent -> Timestamp.of(intent.at().wallNanos() - 1))
+                .reduce(upTo, Timestamp::min);
     }
 
     /** A batch queues for its latches. An export keeps none, so later intents must lie above it. */

@@ -84,7 +84,8 @@ public final class LockingRead {
         if (batch.locking().isReplicated()) {
             taken.forEach(lock -> replicated.put(lock, effect));
         }
-        return Evaluation.of(new BatchReply.Ok(responses, isForWrite ? aboveReads() : at), effect.build());
+        return Evaluation.of(
+                new BatchReply.Ok(responses, isForWrite ? aboveReads() : at), effect.build());
     }
 
     /**

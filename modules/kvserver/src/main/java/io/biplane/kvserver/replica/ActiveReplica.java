@@ -457,7 +457,11 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
         switch (trigger) {
             case Trigger.NewLease change -> {
                 leasing.meets(change.lease(), applied.entry().index() <= inheritedIndex);
-                onLease(change.lease(), isNews, applied.command().orElseThrow().id().node() != change.lease().holder().value());
+                onLease(
+                        change.lease(),
+                        isNews,
+                        applied.command().orElseThrow().id().node()
+                                != change.lease().holder().value());
             }
             case Trigger.NewDescriptor change -> onDescriptor(change.descriptor(), isNews);
             case Trigger.Split split -> {

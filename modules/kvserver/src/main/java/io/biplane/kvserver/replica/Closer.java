@@ -1,7 +1,5 @@
 package io.biplane.kvserver.replica;
 
-import java.util.function.UnaryOperator;
-import io.biplane.kvserver.spanconfig.SpanConfigs;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.route.FollowerReads;
@@ -11,11 +9,13 @@ import io.biplane.kvserver.closed.ClosingRange;
 import io.biplane.kvserver.closed.WriteTracker;
 import io.biplane.kvserver.command.AppliedState;
 import io.biplane.kvserver.proposal.Proposals;
+import io.biplane.kvserver.spanconfig.SpanConfigs;
 import io.biplane.storage.engine.WriteBatch;
 
 import org.jspecify.annotations.NullMarked;
 
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The closed timestamp of one replica. A range starts closing timestamps when a request first needs
@@ -66,8 +66,8 @@ final class Closer implements ClosingRange {
     }
 
     /**
-     * Whether the range may serve future timestamps. Its applied closed timestamp is then synthetic,
-     * also if it lies in the past, and stays so.
+     * Whether the range may serve future timestamps. Its applied closed timestamp is then
+     * synthetic, also if it lies in the past, and stays so.
      */
     boolean isMarked() {
         return group.state().isPresent() && applied().closed().isSynthetic();
@@ -95,7 +95,9 @@ final class Closer implements ClosingRange {
     }
 
     Timestamp leadTarget() {
-        return context.node().views().leadTarget(context.node().settings().config().maxOffsetNanos());
+        return context.node()
+                .views()
+                .leadTarget(context.node().settings().config().maxOffsetNanos());
     }
 
     Timestamp closedHere() {
@@ -128,7 +130,8 @@ final class Closer implements ClosingRange {
         if (isGlobal()) {
             mark(host);
         } else if (FollowerReads.isEligible(batch, views.settings())
-                && (batch.hasBoundedStaleness() || views.closedTimestampTarget().isAfter(batch.readAt()))) {
+                && (batch.hasBoundedStaleness()
+                        || views.closedTimestampTarget().isAfter(batch.readAt()))) {
             start(host);
         }
     }

@@ -47,7 +47,8 @@ final class FutureTimes {
 
     /** The latest time that a global range can have made, by a clock that is ahead of this one. */
     private Timestamp horizon() {
-        return Timestamp.of(closer.leadTarget().wallNanos() + maxOffsetNanos() + 1).synthetic();
+        return Timestamp.of(closer.leadTarget().wallNanos() + maxOffsetNanos() + 1)
+                .synthetic();
     }
 
     /**
@@ -76,7 +77,9 @@ final class FutureTimes {
         return writtenUpTo.max(closer.closedHere());
     }
 
-    /** Whether the holder may read or write at a time. If the log lacks the mark, it is proposed. */
+    /**
+     * Whether the holder may read or write at a time. If the log lacks the mark, it is proposed.
+     */
     boolean admits(Timestamp at, Requests.Host host) {
         if (!at.isSynthetic() || !at.isAfter(peek())) {
             return true;
@@ -88,7 +91,8 @@ final class FutureTimes {
     /** The end of a read's uncertainty, if this replica has closed it in the future. */
     Optional<Timestamp> closedLimit(BatchRequest batch) {
         if (!closer.isMarked()
-                || !FollowerReads.isEligibleIfGlobal(batch, context.node().views().settings())) {
+                || !FollowerReads.isEligibleIfGlobal(
+                        batch, context.node().views().settings())) {
             return Optional.empty();
         }
         Timestamp now = peek();

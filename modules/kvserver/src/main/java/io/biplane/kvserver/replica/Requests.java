@@ -1,7 +1,5 @@
 package io.biplane.kvserver.replica;
 
-import io.biplane.kv.api.Locking;
-import io.biplane.kv.change.KvMeasurement;
 import akka.actor.typed.ActorRef;
 
 import io.biplane.base.buggify.Buggify;
@@ -15,9 +13,11 @@ import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.api.Lease;
+import io.biplane.kv.api.Locking;
 import io.biplane.kv.api.ObservedTimestamp;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.TxnId;
+import io.biplane.kv.change.KvMeasurement;
 import io.biplane.kv.clock.ClockDoor;
 import io.biplane.kv.clock.HybridClock;
 import io.biplane.kv.config.KvCostModel;
@@ -229,7 +229,8 @@ final class Requests {
     private Optional<BatchReply> tooEarly(Timestamp at) {
         return future.admits(at, host)
                 ? Optional.empty()
-                : Optional.of(new BatchReply.NotLeaseHolder(context.range(), Optional.empty(), Optional.empty()));
+                : Optional.of(new BatchReply.NotLeaseHolder(
+                        context.range(), Optional.empty(), Optional.empty()));
     }
 
     private long patienceNanos() {
@@ -242,8 +243,12 @@ final class Requests {
             return;
         }
         if (isUnsatisfiable(request.execute().batch())) {
-            answer(request.execute(), new BatchReply.Rejected(FollowerReads.UNSATISFIED_BOUND
-                    + request.execute().batch().readAt() + " could not be satisfied by a local resolved timestamp of " + closer.closed()));
+            answer(
+                    request.execute(),
+                    new BatchReply.Rejected(FollowerReads.UNSATISFIED_BOUND
+                            + request.execute().batch().readAt()
+                            + " could not be satisfied by a local resolved timestamp of "
+                            + closer.closed()));
             return;
         }
         LeaseAdvice advice = leasing.advise();
@@ -291,9 +296,13 @@ final class Requests {
         if (!batch.hasBoundedStaleness()) {
             return batch;
         }
-        Timestamp closed = closer.closed().isZero() ? context.node().views().closedTimestampTarget() : closer.closed();
-        Timestamp at = evaluator.belowIntents(batch, closed.min(batch.deadline())).max(batch.readAt());
-        return new BatchRequest(batch.tenant(), batch.txn(), at, Timestamp.ZERO, batch.requests(), batch.header());
+        Timestamp closed = closer.closed().isZero()
+                ? context.node().views().closedTimestampTarget()
+                : closer.closed();
+        Timestamp at =
+                evaluator.belowIntents(batch, closed.min(batch.deadline())).max(batch.readAt());
+        return new BatchRequest(
+                batch.tenant(), batch.txn(), at, Timestamp.ZERO, batch.requests(), batch.header());
     }
 
     /**
@@ -301,9 +310,10 @@ final class Requests {
      */
     private boolean needsNoLease(BatchRequest asked) {
         BatchRequest batch = negotiated(asked);
-        Optional<Timestamp> limit = FollowerReads.isEligible(batch, context.node().views().settings())
-                ? Optional.of(batch.readAt()).filter(at -> !at.isAfter(closer.closed()))
-                : future.closedLimit(batch);
+        Optional<Timestamp> limit =
+                FollowerReads.isEligible(batch, context.node().views().settings())
+                        ? Optional.of(batch.readAt()).filter(at -> !at.isAfter(closer.closed()))
+                        : future.closedLimit(batch);
         return limit.isPresent()
                 && !batch.isLockingRead()
                 && !group.isInstalling()
@@ -447,9 +457,13 @@ final class Requests {
                 ? negotiated(execute.batch())
                 : future.narrowed(execute.batch(), leasing.lease().orElseThrow());
         Timestamp now = clock().now();
-        Evaluation evaluation = future.evaluate(batch, needsLease, now, timed -> needsLease
-                ? evaluateUnderLease(timed, state.descriptor(), now)
-                : evaluator.evaluate(timed, state.descriptor(), now));
+        Evaluation evaluation = future.evaluate(
+                batch,
+                needsLease,
+                now,
+                timed -> needsLease
+                        ? evaluateUnderLease(timed, state.descriptor(), now)
+                        : evaluator.evaluate(timed, state.descriptor(), now));
         if (evaluation.reply() instanceof BatchReply.NotLeaseHolder && !closer.isMarked()) {
             release(ticket);
             park(new Parked(execute, context.nowNanos() + patienceNanos()));
@@ -460,7 +474,11 @@ final class Requests {
         }
         // A request about locks reads no row and takes no latch, so it may overtake a split.
         if (needsLease && !(batch.requests().get(0) instanceof KvRequest.OfLocks)) {
-            context.observer().serves(context.self(), state, evaluation.at().isSynthetic() ? now : evaluation.at());
+            context.observer()
+                    .serves(
+                            context.self(),
+                            state,
+                            evaluation.at().isSynthetic() ? now : evaluation.at());
             if (context.services().isMeasuring()) {
                 context.services().measured(new LeaseMeasurement.Served(context.range()));
             }
@@ -477,7 +495,8 @@ final class Requests {
                 execute.batch().observesClock() ? evaluation.reporting(now) : evaluation);
     }
 
-    private Evaluation evaluateUnderLease(BatchRequest batch, RangeDescriptor range, Timestamp now) {
+    private Evaluation evaluateUnderLease(
+            BatchRequest batch, RangeDescriptor range, Timestamp now) {
         return tooEarly(batch.readAt())
                 .map(refusal -> new Evaluation(refusal, Optional.empty(), Timestamp.ZERO))
                 .orElseGet(() -> waits.evaluate(evaluator, batch, range, now));
@@ -749,7 +768,14 @@ final class Requests {
         reached(isRefused ? ReplicaStage.REFUSED : ReplicaStage.ANSWERED, execute);
         Optional<RangeDescriptor> descriptor = group.state().map(RangeState::descriptor);
         Optional<NodeId> holder = leasing.lease().map(Lease::holder);
-        execute.replyTo().tell(new BatchAnswer(execute.requestId(), reply, descriptor, holder, closer.isGlobal(), List.of()));
+        execute.replyTo()
+                .tell(new BatchAnswer(
+                        execute.requestId(),
+                        reply,
+                        descriptor,
+                        holder,
+                        closer.isGlobal(),
+                        List.of()));
         waits.onAnswer(execute.batch(), reply);
     }
 

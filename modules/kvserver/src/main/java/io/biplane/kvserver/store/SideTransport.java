@@ -18,8 +18,8 @@ import java.util.TreeMap;
 
 /**
  * Closes timestamps on the ranges whose lease is here, and sends them to the followers' stores: one
- * message per peer and interval, and another for global ranges. It bypasses Raft, so idle ranges stay quiesced. It runs only while
- * this store holds the lease of a range that closes timestamps.
+ * message per peer and interval, and another for global ranges. It bypasses Raft, so idle ranges
+ * stay quiesced. It runs only while this store holds the lease of a range that closes timestamps.
  *
  * <p>Source: CockroachDB {@code closedts/sidetransport}.
  */

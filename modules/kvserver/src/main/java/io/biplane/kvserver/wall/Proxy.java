@@ -119,7 +119,9 @@ final class Proxy extends AbstractBehavior<Proxy.Command> {
                         request.requestId(),
                         answer.reply(),
                         answer.fresher(),
-                        answer.leaseholder(), answer.isGlobal(), answer.observed()));
+                        answer.leaseholder(),
+                        answer.isGlobal(),
+                        answer.observed()));
     }
 
     private Behavior<Command> onPeerGone(PeerGone gone) {

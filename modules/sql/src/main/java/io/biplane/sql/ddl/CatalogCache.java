@@ -1,19 +1,19 @@
 package io.biplane.sql.ddl;
 
-import io.biplane.sql.catalog.CatalogKeys;
-import io.biplane.sql.catalog.TableDescriptor;
-import java.util.TreeMap;
-import java.math.BigDecimal;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
+import io.biplane.sql.catalog.CatalogKeys;
 import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvConnection;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.exec.WorkCounters;
 
+import java.math.BigDecimal;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -95,7 +95,8 @@ public final class CatalogCache {
             return Promise.ready(known.at());
         }
         KvTransaction transaction = connection.begin(TxnOptions.implicit(true, 0));
-        Promise<BigDecimal> at = transaction.writeTime(CatalogKeys.descriptor(store.tenantPrefix(), table.id()));
+        Promise<BigDecimal> at =
+                transaction.writeTime(CatalogKeys.descriptor(store.tenantPrefix(), table.id()));
         at.onComplete(_ -> transaction.rollback());
         return at.then(time -> written.put(table.id(), new Written(table.version(), time)));
     }

@@ -19,7 +19,10 @@ public interface KvConnection {
         return Timestamp.ZERO;
     }
 
-    /** A transaction that only reads, at the newest time that its first key's nearest replica can serve. */
+    /**
+     * A transaction that only reads, at the newest time that its first key's nearest replica can
+     * serve.
+     */
     default KvTransaction beginWithin(StalenessBound bound) {
         return begin(TxnOptions.asOf(bound.newest()));
     }

@@ -34,7 +34,8 @@ final class BoundedStaleness {
 
     /** The call that a statement's clause consists of, if it is one of the two. */
     static Optional<Expr.FunctionCall> clauseOf(Statement statement) {
-        return statement instanceof Statement.Select select && select.body() instanceof Query.Block block
+        return statement instanceof Statement.Select select
+                        && select.body() instanceof Query.Block block
                 ? block.asOf().flatMap(BoundedStaleness::call)
                 : Optional.empty();
     }
@@ -61,15 +62,20 @@ final class BoundedStaleness {
         if (arguments.isEmpty() || arguments.size() > 2) {
             throw SqlError.of(SqlState.UNDEFINED_FUNCTION, "unknown signature: " + call.name())
                     .at(call.position())
-                    .hint("Write with_max_staleness('10s') or with_min_timestamp(now() - INTERVAL '10s'),"
-                            + " with true as a second argument for the nearest replica only.")
+                    .hint(
+                            "Write with_max_staleness('10s') or with_min_timestamp(now() - INTERVAL '10s'),"
+                                    + " with true as a second argument for the nearest replica only.")
                     .toException();
         }
         boolean isStaleness = call.name().equals(MAX_STALENESS);
-        SqlType type = isStaleness ? SqlType.of(Types.named("interval").orElseThrow()) : SqlType.TIMESTAMPTZ;
+        SqlType type = isStaleness
+                ? SqlType.of(Types.named("interval").orElseThrow())
+                : SqlType.TIMESTAMPTZ;
         Object given = argument(call, 0, type, view);
         Timestamp oldest = SystemTime.of(
-                given instanceof Interval back ? new Interval(-back.months(), -back.days(), -back.micros()) : given,
+                given instanceof Interval back
+                        ? new Interval(-back.months(), -back.days(), -back.micros())
+                        : given,
                 type.kind(),
                 now,
                 view.style());
@@ -81,12 +87,15 @@ final class BoundedStaleness {
                             : "timestamp for with_min_timestamp must be less than or equal to statement_timestamp()");
         }
         return new StalenessBound(
-                oldest, now, arguments.size() == 2 && (Boolean) argument(call, 1, SqlType.BOOL, view));
+                oldest,
+                now,
+                arguments.size() == 2 && (Boolean) argument(call, 1, SqlType.BOOL, view));
     }
 
-    private static Object argument(Expr.FunctionCall call, int index, SqlType type, SessionContext view) {
-        Object value = view.evaluate(
-                Binder.constant(call.arguments().get(index), type, view.sessionVariables().textSettings()));
+    private static Object argument(
+            Expr.FunctionCall call, int index, SqlType type, SessionContext view) {
+        Object value = view.evaluate(Binder.constant(
+                call.arguments().get(index), type, view.sessionVariables().textSettings()));
         if (value == Null.NULL) {
             throw invalid(call, "the arguments of " + call.name() + " cannot be NULL");
         }
@@ -94,7 +103,9 @@ final class BoundedStaleness {
     }
 
     private static SqlException invalid(Expr call, String message) {
-        return SqlError.of(SqlState.INVALID_PARAMETER_VALUE, message).at(call.position()).toException();
+        return SqlError.of(SqlState.INVALID_PARAMETER_VALUE, message)
+                .at(call.position())
+                .toException();
     }
 
     /** Throws 0A000 unless the plan reads one key: two replicas could choose different times. */
@@ -105,7 +116,8 @@ final class BoundedStaleness {
                             "unimplemented: cannot use bounded staleness for queries that may touch more than"
                                     + " one row or require an index join")
                     .at(clause.position())
-                    .hint("Look the row up by its primary key or a covering unique index, or use follower_read_timestamp().")
+                    .hint(
+                            "Look the row up by its primary key or a covering unique index, or use follower_read_timestamp().")
                     .toException();
         }
     }

@@ -1,8 +1,6 @@
 package io.biplane.sql.session;
 
 import io.biplane.base.async.Async;
-import io.biplane.sql.plan.PhysicalPlan;
-import io.biplane.sql.exec.StalenessBound;
 import io.biplane.base.async.Promise;
 import io.biplane.base.key.Timestamp;
 import io.biplane.sql.ast.Expr;
@@ -15,9 +13,11 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvConnection;
 import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.StalenessBound;
 import io.biplane.sql.exec.StatementBounds;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.exec.WorkCounters;
+import io.biplane.sql.plan.PhysicalPlan;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.types.TimestampText;
 
@@ -102,10 +102,12 @@ final class PastReads {
 
     /**
      * The time at which a statement reads in a transaction of its own; empty if it has no clause,
-     * one of bounded staleness, or that of the open transaction. In a reader virtual cluster it needs no clause.
+     * one of bounded staleness, or that of the open transaction. In a reader virtual cluster it
+     * needs no clause.
      */
     Optional<Timestamp> ownTime(Statement statement) {
-        if (!(statement instanceof Statement.Select select) || BoundedStaleness.clauseOf(statement).isPresent()) {
+        if (!(statement instanceof Statement.Select select)
+                || BoundedStaleness.clauseOf(statement).isPresent()) {
             return Optional.empty();
         }
         if (select.body() instanceof Query.Block block && block.asOf().isPresent()) {
@@ -153,15 +155,20 @@ final class PastReads {
      */
     Promise<KvTransaction> beginBounded(Expr.FunctionCall clause, PhysicalPlan plan) {
         checkNotReader(clause);
-        if (transaction.past().isPresent() || (transaction.open().isPresent() && !transaction.isOfBatch())) {
+        if (transaction.past().isPresent()
+                || (transaction.open().isPresent() && !transaction.isOfBatch())) {
             throw BoundedStaleness.misplaced(clause);
         }
-        StalenessBound bound = BoundedStaleness.evaluate(clause, view, server.environment().now());
+        StalenessBound bound =
+                BoundedStaleness.evaluate(clause, view, server.environment().now());
         BoundedStaleness.checkPlan(plan, clause);
         return bounds.cancellation()
-                .orCancelled(Async.fold(plan.tables(), bound, (narrowed, table) -> server.catalogCache()
-                        .validFrom(table, connection)
-                        .map(at -> narrowed.notBefore(SystemTime.of(at)))))
+                .orCancelled(Async.fold(
+                        plan.tables(),
+                        bound,
+                        (narrowed, table) -> server.catalogCache()
+                                .validFrom(table, connection)
+                                .map(at -> narrowed.notBefore(SystemTime.of(at)))))
                 .map(connection::beginWithin);
     }
 

@@ -1,6 +1,5 @@
 package io.biplane.sql.session;
 
-import io.biplane.sql.ast.Expr;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
@@ -9,6 +8,7 @@ import io.biplane.base.key.Timestamp;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.StatusPort;
 import io.biplane.sql.ast.ControlStatement;
+import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Isolation;
 import io.biplane.sql.ast.JobStatement;
 import io.biplane.sql.ast.RangeStatement;
@@ -134,7 +134,9 @@ final class QueryRunner {
         }
         Optional<Expr.FunctionCall> bounded = BoundedStaleness.clauseOf(request.statement());
         if (bounded.isPresent()) {
-            return runBounded(bounded.get(), new Run(request, parameters, view.statementStartMicros(), work, statistics));
+            return runBounded(
+                    bounded.get(),
+                    new Run(request, parameters, view.statementStartMicros(), work, statistics));
         }
         Optional<TransactionScope.Open> open = transaction.open();
         if (open.isEmpty()) {

@@ -1,13 +1,9 @@
 package io.biplane.sqlserver.transaction;
 
-import io.biplane.kv.route.FollowerReads;
-import io.biplane.kv.api.Locking;
-import java.util.function.UnaryOperator;
-import io.biplane.sql.exec.StalenessBound;
-import io.biplane.base.async.Unit;
 import akka.actor.typed.ActorRef;
 
 import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.base.invariant.InvariantViolation;
@@ -21,11 +17,13 @@ import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
+import io.biplane.kv.api.Locking;
 import io.biplane.kv.api.ObservedTimestamp;
 import io.biplane.kv.api.TxnId;
 import io.biplane.kv.clock.HybridClock;
 import io.biplane.kv.identity.ProcessIds;
 import io.biplane.kv.keys.KeyPrinter;
+import io.biplane.kv.route.FollowerReads;
 import io.biplane.kv.route.KvClient;
 import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.sql.error.SqlError;
@@ -35,12 +33,14 @@ import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.LeafState;
 import io.biplane.sql.exec.LeafTransaction;
 import io.biplane.sql.exec.LockInfo;
+import io.biplane.sql.exec.StalenessBound;
 import io.biplane.sql.exec.TxnOptions;
 
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * One actor's hand on the key-value layer: sends batches to its tenant's {@link KvClient} and
@@ -128,7 +128,9 @@ public final class KvPort implements KvConnection {
     @Override
     public KvTransaction beginWithin(StalenessBound bound) {
         Locking wait = new Locking(
-                Locking.Strength.NONE, bound.isNearestOnly() ? Locking.Wait.NOWAIT : Locking.Wait.BLOCK, 0);
+                Locking.Strength.NONE,
+                bound.isNearestOnly() ? Locking.Wait.NOWAIT : Locking.Wait.BLOCK,
+                0);
         return new LeafReads(
                 this,
                 new LeafState(bound.oldest(), Timestamp.ZERO),
@@ -324,7 +326,11 @@ public final class KvPort implements KvConnection {
                                 + " on row " + KeyPrinter.print(key));
             case BatchReply.TxnAborted aborted -> SqlError.restart(abortedError(aborted));
             case BatchReply.Rejected(String message) ->
-                SqlError.of(message.startsWith(FollowerReads.UNSATISFIED_BOUND) ? SqlState.UNSATISFIABLE_BOUNDED_STALENESS : SqlState.UNCATEGORIZED, message);
+                SqlError.of(
+                        message.startsWith(FollowerReads.UNSATISFIED_BOUND)
+                                ? SqlState.UNSATISFIABLE_BOUNDED_STALENESS
+                                : SqlState.UNCATEGORIZED,
+                        message);
             case BatchReply.ConditionFailed(Key key, var _) ->
                 SqlError.restart("condition failed at " + key);
             case BatchReply.Ok _,

@@ -1,12 +1,11 @@
 package io.biplane.sqlserver.transaction;
 
-import io.biplane.kv.api.BatchRequest;
-import java.util.function.UnaryOperator;
 import io.biplane.base.async.Promise;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.api.BatchReply;
+import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.api.ObservedTimestamp;
@@ -20,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Reads of one instant on behalf of a transaction. A value in doubt ends the attempt with 40001:
@@ -74,7 +74,8 @@ final class LeafReads implements LeafTransaction {
     }
 
     private Promise<List<KvResponse>> read(List<KvRequest> requests) {
-        Promise<BatchReply> sent = port.send(options.apply(port.batch(requests, state.readAt(), state.uncertainTo())));
+        Promise<BatchReply> sent =
+                port.send(options.apply(port.batch(requests, state.readAt(), state.uncertainTo())));
         if (state.observesClocks()) {
             port.observeLast(observer);
         }

@@ -70,7 +70,8 @@ public enum Metric {
     REPLICAS_LEADERS(Scope.NODE, Type.GAUGE, "Raft leaders on this node"),
     REPLICAS_LEASEHOLDERS(Scope.NODE, Type.GAUGE, "Leaseholders on this node"),
     TXN_COMMIT_WAITS(Scope.NODE, Type.COUNTER, "Waits for the clock to pass a future timestamp"),
-    FOLLOWER_READS_SUCCESS_COUNT(Scope.NODE, Type.COUNTER, "Reads served by a replica without the lease"),
+    FOLLOWER_READS_SUCCESS_COUNT(
+            Scope.NODE, Type.COUNTER, "Reads served by a replica without the lease"),
     LEASES_SUCCESS(Scope.NODE, Type.COUNTER, "Leases acquired"),
     LEASES_TRANSFERS_SUCCESS(Scope.NODE, Type.COUNTER, "Leases transferred to another node"),
     LEASES_TRANSFERS_ERROR(Scope.NODE, Type.COUNTER, "Lease transfers refused"),

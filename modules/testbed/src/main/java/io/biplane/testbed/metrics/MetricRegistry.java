@@ -1,11 +1,11 @@
 package io.biplane.testbed.metrics;
 
-import io.biplane.kv.change.KvMeasurement;
 import io.biplane.base.id.NodeId;
 import io.biplane.kernel.network.PacketView;
 import io.biplane.kernel.trace.Measurement;
 import io.biplane.kernel.trace.Trace;
 import io.biplane.kernel.trace.TraceEvent;
+import io.biplane.kv.change.KvMeasurement;
 import io.biplane.kvserver.change.AdmissionMeasurement;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.kvserver.change.LeaseMeasurement;

@@ -1,7 +1,7 @@
 package io.biplane.testbed.metrics;
 
-import io.biplane.kv.change.KvMeasurement;
 import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.change.KvMeasurement;
 import io.biplane.kvserver.change.AdmissionMeasurement;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.kvserver.change.NonVoterMeasurement;
