@@ -19,6 +19,9 @@ import java.util.stream.Stream;
  */
 @NullMarked
 public final class StreamWords {
+    /** Our choice: a stream without restarts sends fewer versions twice. */
+    private static final double NEW_SHARE_MIN = 0.9;
+
     private StreamWords() {}
 
     /** One or two sentences for each job of a stream, and for each failover. */
@@ -96,12 +99,14 @@ public final class StreamWords {
     }
 
     private static String backlog(StreamCourse.Backlog backlog) {
+        boolean hasRepeats = backlog.newBytesPerSecond() < NEW_SHARE_MIN * backlog.deliveredBytesPerSecond();
         return " The stream could not keep up: from " + Durations.seconds(backlog.fromNanos())
                 + " to " + Durations.seconds(backlog.untilNanos())
                 + " the source wrote " + Sizes.print(backlog.writtenBytesPerSecond())
                 + "/s, the link delivered "
                 + Sizes.print(backlog.deliveredBytesPerSecond()) + "/s, and the backlog grew by "
-                + Sizes.print(backlog.growthBytesPerSecond()) + "/s.";
+                + Sizes.print(backlog.growthBytesPerSecond()) + "/s."
+ + (hasRepeats ? " Only " + Sizes.print(backlog.newBytesPerSecond()) + "/s was new to the standby: catch-up scans restarted, as they do after a split or a replan." : "");
     }
 
     private static String failover(String kind, String to, StreamCourse.Failover failover) {

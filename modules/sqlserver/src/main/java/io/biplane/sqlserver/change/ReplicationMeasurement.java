@@ -10,12 +10,13 @@ public sealed interface ReplicationMeasurement extends Measurement {
     /**
      * A batch of replicated versions was written.
      *
+     * @param stream the id of the source's producer job
      * @param events versions in the batch
      * @param logicalBytes their keys and values
      * @param tookNanos how long the write took
      * @param oldestAgeNanos the age of the batch's oldest version when the write ended
      */
-    record Flushed(long events, long logicalBytes, long tookNanos, long oldestAgeNanos)
+    record Flushed(long stream, long events, long logicalBytes, long tookNanos, long oldestAgeNanos)
             implements ReplicationMeasurement {}
 
     /** A batch of versions arrived from the source, and its oldest had this age. */

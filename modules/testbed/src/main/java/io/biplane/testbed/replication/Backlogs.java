@@ -52,13 +52,15 @@ final class Backlogs {
         }
         long fromNanos = (Math.max(replicatedNanos, zero.atNanos()) + untilNanos) / 2;
         double writeRate = rate(written, fromNanos, untilNanos);
-        double deliveryRate = rate(rows(standby, leg.plan().destination()), fromNanos, untilNanos);
-        return deliveryRate > 0 && deliveryRate < DELIVERED_SHARE_MAX * writeRate
+        double newRate = rate(rows(standby, leg.plan().destination()), fromNanos, untilNanos);
+        double deliveryRate = leg.flushedBytes(fromNanos, untilNanos) * 1e9 / Math.max(1, untilNanos - fromNanos);
+        return newRate > 0 && newRate < DELIVERED_SHARE_MAX * writeRate
                 ? Optional.of(new StreamCourse.Backlog(
                         fromNanos - zero.atNanos(),
                         untilNanos - zero.atNanos(),
                         writeRate,
-                        deliveryRate))
+                        deliveryRate,
+ newRate))
                 : Optional.empty();
     }
 

@@ -28,6 +28,9 @@ public final class Leg {
     /** When each replicated time was stored. */
     private final TreeMap<Timestamp, Long> checkpoints = new TreeMap<>();
 
+    /** The bytes written at each instant, including versions that the standby had already. */
+    private final TreeMap<Long, Long> flushedBytes = new TreeMap<>();
+
     private final List<Entered> statuses = new ArrayList<>();
 
     /** Zero until a failover is requested. */
@@ -86,6 +89,17 @@ public final class Leg {
         if (statuses.isEmpty() || statuses.get(statuses.size() - 1).status() != status) {
             statuses.add(new Entered(status, nowNanos));
         }
+    }
+
+    void onFlushed(long bytes, long nowNanos) {
+        flushedBytes.merge(nowNanos, bytes, Long::sum);
+    }
+
+    /** The bytes that were flushed after one instant, and up to another. */
+    long flushedBytes(long fromNanos, long untilNanos) {
+        return flushedBytes.subMap(fromNanos, false, untilNanos, true).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
     }
 
     void onReady(long nowNanos) {

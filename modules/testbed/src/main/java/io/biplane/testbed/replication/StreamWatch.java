@@ -7,6 +7,7 @@ import io.biplane.kv.keys.Keyspace;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.recovery.ingestion.IngestionPlan;
 import io.biplane.recovery.ingestion.Ingestions;
+import io.biplane.sqlserver.change.ReplicationMeasurement;
 import io.biplane.sqlserver.record.DataState;
 import io.biplane.sqlserver.record.JobRecord;
 import io.biplane.sqlserver.record.JobTable;
@@ -51,6 +52,13 @@ public final class StreamWatch {
 
     /** Watches a stream that does not exist yet. Both of its clusters must be up. */
     public void watch(String stream, String from, String to) {
+        if (streams.isEmpty()) {
+            simulation.trace().onMeasurement((_, measurement) -> {
+                if (measurement instanceof ReplicationMeasurement.Flushed flushed) {
+                    onFlushed(flushed);
+                }
+            });
+        }
         streams.put(stream, new Watched(from, to, new ArrayList<>()));
         for (SimCluster cluster : List.of(clusters.of(from), clusters.of(to))) {
             committed.computeIfAbsent(cluster.name(), name -> {
@@ -93,6 +101,13 @@ public final class StreamWatch {
     /** What a cluster has committed. */
     CommittedVersions committed(String virtualCluster) {
         return Objects.requireNonNull(committed.get(SimClusters.nameIn(virtualCluster)));
+    }
+
+    private void onFlushed(ReplicationMeasurement.Flushed flushed) {
+        streams.keySet().stream()
+                .flatMap(stream -> leg(stream).stream())
+                .filter(leg -> leg.plan().streamId() == flushed.stream())
+                .forEach(leg -> leg.onFlushed(flushed.logicalBytes(), simulation.nowNanos()));
     }
 
     private void onCommit(SimCluster cluster, WriteBatch batch) {

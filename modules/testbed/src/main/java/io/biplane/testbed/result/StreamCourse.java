@@ -64,9 +64,10 @@ public record StreamCourse(String name, List<Leg> legs) {
             long fromNanos,
             long untilNanos,
             double writtenBytesPerSecond,
-            double deliveredBytesPerSecond) {
+            double deliveredBytesPerSecond,
+ double newBytesPerSecond) {
         public double growthBytesPerSecond() {
-            return writtenBytesPerSecond - deliveredBytesPerSecond;
+            return writtenBytesPerSecond - newBytesPerSecond;
         }
     }
 
