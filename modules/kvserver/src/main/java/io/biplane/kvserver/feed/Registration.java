@@ -74,6 +74,11 @@ public final class Registration {
         return hasGap || scan.isPresent();
     }
 
+    /** Whether a catch-up scan has sent a page, and has more. */
+    public boolean isScanning() {
+        return scan.isPresent();
+    }
+
     /** Whether versions were removed, or added below a closed timestamp. The feed cannot go on. */
     public boolean isHistoryChanged() {
         return isHistoryChanged;

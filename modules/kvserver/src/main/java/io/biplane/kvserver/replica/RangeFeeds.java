@@ -47,6 +47,12 @@ final class RangeFeeds {
     /** A registration without a request for so long is dropped. Our choice. */
     private static final long ABANDONED_NANOS = 60 * Nanos.SECONDS;
 
+    /**
+     * The same amid a catch-up scan, whose progress would be lost. On a narrow link, a page waits
+     * behind those of all other ranges. Our choice; CockroachDB waits while the stream is open.
+     */
+    private static final long ABANDONED_SCAN_NANOS = 3_600 * Nanos.SECONDS;
+
     /** A registration between two pages. */
     private static final class Stream {
         private final Registration registration;
@@ -63,7 +69,8 @@ final class RangeFeeds {
         }
 
         long deadlineNanos() {
-            return waiting.isPresent() ? refreshAtNanos : refreshAtNanos + ABANDONED_NANOS;
+            long patienceNanos = registration.isScanning() ? ABANDONED_SCAN_NANOS : ABANDONED_NANOS;
+            return waiting.isPresent() ? refreshAtNanos : refreshAtNanos + patienceNanos;
         }
     }
 

@@ -191,6 +191,22 @@ class RangeFeedTest {
     }
 
     @Test
+    void when_theConsumerStallsAmidACatchUpScan_then_theScanContinuesWhereItWas() {
+        Timestamp start = start(SPEC);
+        for (int row = 0; row < 20; row++) {
+            ok(new KvRequest.Put(KvCluster.key(0, row), new byte[50_000]));
+        }
+        FeedReader feed = new FeedReader(cluster, 2, ALL, start);
+        feed.pause(true);
+        cluster.run(70 * SECONDS);
+
+        feed.pause(false);
+        cluster.run(4 * SECONDS);
+        assertThat(feed.assertEqualsExport()).isEqualTo(20);
+        assertThat(feed.deliveries).isEqualTo(20);
+    }
+
+    @Test
     void when_aFollowedSpanIsCleared_then_deletesArriveAndItsPastStays() {
         FeedReader feed = new FeedReader(cluster(SPEC), 2, ALL, put(C));
         put(B);
