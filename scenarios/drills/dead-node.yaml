@@ -6,20 +6,22 @@ description: >-
 
 clusters:
   east:
-    nodes: 5
+    nodes: 6
     zones_per_region: 1
     storage: heap
     virtual_clusters:
-      main: { data: 5GB }
+      main: { data: 6GB }
 
 load:
   app: { workload: kv, clients: 2, rate: 1/s }
 
 timeline:
-  - { at: 10s, id: dies, wipe: n5 }
+  - { at: 10s, id: dies, wipe: n6 }
+  - { at: 450s, id: deadline, mark: deadline }
 
-horizon: 430s
+horizon: 455s
 
 expect:
   always: [zones_obeyed]
   overall: { underreplicated_time: "> 315s", ranges_without_quorum: 0, app.availability: at least 98% }
+  after deadline: { underreplicated_time: 0s }

@@ -37,4 +37,4 @@ strict: true
 
 expect:
   always: [standby_equal, restores_equal]
-  overall: { dr.rpo: < 40s, dr.rto: < 2m, back.rpo: "> 40s", back.rto: < 2h }
+  overall: { dr.rpo: < 40s, dr.rto: < 2m, back.rpo: "> 40s", back.rto: < 80m }

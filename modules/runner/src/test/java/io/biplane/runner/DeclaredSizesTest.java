@@ -105,7 +105,7 @@ class DeclaredSizesTest {
                 streams: { dr: { from: east.main, to: west.main, starts_complete: true } }
                 load: { kv: { cluster: east, workload: kv, clients: 1, rate: 2/s, read_percent: 0, value_size: 200kB, declared: true } }
                 timeline: [{ at: 0s, slow_network: { from: east.n1, to: west.n1, bandwidth: 200kB/s } }]
-                horizon: 300s
+                horizon: 220s
                 expect: { always: [standby_equal] }
                 """).course().streams().getFirst().legs().getFirst();
 
@@ -119,6 +119,25 @@ class DeclaredSizesTest {
                         .min()
                         .orElseThrow())
                 .isCloseTo(0.5, withinPercentage(30));
+    }
+
+    @Test
+    void when_splitsRestartCatchUpScans_then_theLinksRateIncludesTheRepeatedVersions()
+            throws Exception {
+        StreamCourse.Leg leg = run("""
+                timings: { min_range_max_bytes: 1MiB }
+                clusters:
+                  east: { nodes: 1, storage: heap, zone_configs: { main: { range_max_bytes: 6MiB } } }
+                  west: { nodes: 1, storage: heap }
+                streams: { dr: { from: east.main, to: west.main, starts_complete: true } }
+                load: { kv: { cluster: east, workload: kv, clients: 1, rate: 2/s, read_percent: 0, value_size: 200kB, declared: true } }
+                timeline: [{ at: 0s, slow_network: { from: east.n1, to: west.n1, bandwidth: 200kB/s } }]
+                horizon: 90s
+                """).course().streams().getFirst().legs().getFirst();
+
+        StreamCourse.Backlog backlog = leg.backlog().orElseThrow();
+        assertThat(backlog.deliveredBytesPerSecond()).isCloseTo(200e3, withinPercentage(15));
+        assertThat(backlog.newBytesPerSecond()).isLessThan(0.8 * backlog.deliveredBytesPerSecond());
     }
 
     @Test

@@ -59,7 +59,12 @@ public record StreamCourse(String name, List<Leg> legs) {
         }
     }
 
-    /** The rates of a window that ends with the source's last write, in bytes of table data. */
+    /**
+     * The rates of a window that ends with the source's last write.
+     *
+     * @param deliveredBytesPerSecond includes the versions that arrived again
+     * @param newBytesPerSecond of the versions that the standby did not have
+     */
     public record Backlog(
             long fromNanos,
             long untilNanos,
