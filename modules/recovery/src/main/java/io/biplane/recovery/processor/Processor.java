@@ -233,7 +233,7 @@ final class Processor {
         Promise<?> written = context.bulk().ingestHistory(versions, plan.epoch());
         return written.map(done -> {
             services.measured(new ReplicationMeasurement.Flushed(
- plan.streamId(),
+                    plan.streamId(),
                     versions.size(),
                     buffer.bytes(),
                     services.monotonicNanos() - startNanos,

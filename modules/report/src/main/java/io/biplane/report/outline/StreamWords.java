@@ -99,14 +99,18 @@ public final class StreamWords {
     }
 
     private static String backlog(StreamCourse.Backlog backlog) {
-        boolean hasRepeats = backlog.newBytesPerSecond() < NEW_SHARE_MIN * backlog.deliveredBytesPerSecond();
+        boolean hasRepeats =
+                backlog.newBytesPerSecond() < NEW_SHARE_MIN * backlog.deliveredBytesPerSecond();
         return " The stream could not keep up: from " + Durations.seconds(backlog.fromNanos())
                 + " to " + Durations.seconds(backlog.untilNanos())
                 + " the source wrote " + Sizes.print(backlog.writtenBytesPerSecond())
                 + "/s, the link delivered "
                 + Sizes.print(backlog.deliveredBytesPerSecond()) + "/s, and the backlog grew by "
                 + Sizes.print(backlog.growthBytesPerSecond()) + "/s."
- + (hasRepeats ? " Only " + Sizes.print(backlog.newBytesPerSecond()) + "/s was new to the standby: catch-up scans restarted, as they do after a split or a replan." : "");
+                + (hasRepeats
+                        ? " Only " + Sizes.print(backlog.newBytesPerSecond())
+                                + "/s was new to the standby: catch-up scans restarted, as they do after a split or a replan."
+                        : "");
     }
 
     private static String failover(String kind, String to, StreamCourse.Failover failover) {

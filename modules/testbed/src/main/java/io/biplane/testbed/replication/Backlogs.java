@@ -53,14 +53,15 @@ final class Backlogs {
         long fromNanos = (Math.max(replicatedNanos, zero.atNanos()) + untilNanos) / 2;
         double writeRate = rate(written, fromNanos, untilNanos);
         double newRate = rate(rows(standby, leg.plan().destination()), fromNanos, untilNanos);
-        double deliveryRate = leg.flushedBytes(fromNanos, untilNanos) * 1e9 / Math.max(1, untilNanos - fromNanos);
+        double deliveryRate =
+                leg.flushedBytes(fromNanos, untilNanos) * 1e9 / Math.max(1, untilNanos - fromNanos);
         return newRate > 0 && newRate < DELIVERED_SHARE_MAX * writeRate
                 ? Optional.of(new StreamCourse.Backlog(
                         fromNanos - zero.atNanos(),
                         untilNanos - zero.atNanos(),
                         writeRate,
                         deliveryRate,
- newRate))
+                        newRate))
                 : Optional.empty();
     }
 

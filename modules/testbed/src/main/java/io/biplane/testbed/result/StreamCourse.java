@@ -70,7 +70,7 @@ public record StreamCourse(String name, List<Leg> legs) {
             long untilNanos,
             double writtenBytesPerSecond,
             double deliveredBytesPerSecond,
- double newBytesPerSecond) {
+            double newBytesPerSecond) {
         public double growthBytesPerSecond() {
             return writtenBytesPerSecond - newBytesPerSecond;
         }
