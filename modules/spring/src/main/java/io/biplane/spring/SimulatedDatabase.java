@@ -14,7 +14,6 @@ import org.springframework.test.context.MergedContextConfiguration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Points a seed's context at the simulated cluster. The pool and its settings remain the
@@ -22,8 +21,6 @@ import java.util.stream.Stream;
  */
 record SimulatedDatabase() implements ContextCustomizer {
     private static final String DRIVER = "org.postgresql.Driver";
-
-    private static final String OPTIONS = "options=";
 
     /** Prefixes of those that connect on their own if they have a URL or a user. */
     private static final List<String> MIGRATIONS = List.of("spring.flyway", "spring.liquibase");
@@ -64,14 +61,7 @@ record SimulatedDatabase() implements ContextCustomizer {
         String parameters = own.startsWith("jdbc:postgresql:") && own.contains("?")
                 ? own.substring(own.indexOf('?') + 1) + "&"
                 : "";
-        // The simulated URL has options too, which name the virtual cluster.
-        String options = Stream.of(parameters.split("&"))
-                .filter(parameter -> parameter.startsWith(OPTIONS))
-                .reduce((_, later) -> later)
-                .map(parameter -> parameter + "%20")
-                .orElse(OPTIONS);
-        properties.put(
-                prefix + ".url", url.replace(OPTIONS, options).replace("?", "?" + parameters));
+        properties.put(prefix + ".url", url.replace("?", "?" + parameters));
         properties.put(prefix + "." + userKey, "root");
         properties.put(prefix + ".password", "");
         properties.put(prefix + ".driver-class-name", DRIVER);

@@ -21,11 +21,17 @@ public record JdbcAddress(String port, String virtualCluster, int process) {
     /** Stands between the port and the process in the argument of the socket factory. */
     static final String FROM = "@";
 
+    /**
+     * The parameter that {@link Redirect} turns into one of pgjdbc's {@code options}. Those of the
+     * URL would replace the application's own.
+     */
+    static final String VIRTUAL_CLUSTER = "virtualCluster";
+
     /** A URL for pgjdbc. Its host name is never resolved. */
     public String url() {
         String argument = port + (process == 0 ? "" : FROM + process);
         return "jdbc:postgresql://biplane.invalid:26257/defaultdb?user=root&sslmode=disable"
-                + "&gssEncMode=disable&options=" + encoded("-ccluster=" + virtualCluster)
+                + "&gssEncMode=disable&" + VIRTUAL_CLUSTER + "=" + encoded(virtualCluster)
                 + "&socketFactory=" + SimSocketFactory.class.getName()
                 + (argument.isEmpty() ? "" : "&socketFactoryArg=" + encoded(argument));
     }

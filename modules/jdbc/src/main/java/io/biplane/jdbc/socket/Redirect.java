@@ -10,8 +10,6 @@ import java.util.Properties;
 
 /** Sends a run's pgjdbc connections to the simulated cluster, whatever their URL names. */
 public final class Redirect {
-    private static final String OPTIONS = "options";
-
     private Redirect() {}
 
     /**
@@ -32,20 +30,21 @@ public final class Redirect {
 
     /**
      * The agent passes each URL that pgjdbc has parsed through this. Parameters that a
-     * {@link JdbcAddress} does not have, such as timeouts, stay, and so do its {@code options}.
+     * {@link JdbcAddress} does not have, such as timeouts and {@code options}, stay.
      */
     public static @Nullable Properties apply(@Nullable Properties parsed) {
         Turns turns = Turns.current();
-        if (turns != null
-                && parsed != null
-                && !SimSocketFactory.class.getName().equals(parsed.getProperty("socketFactory"))) {
-            Properties target = target(turns);
-            String own = parsed.getProperty(OPTIONS);
-            parsed.putAll(target);
-            if (own != null && !target.isEmpty()) {
-                // Of two that name a virtual cluster, the later one counts.
-                parsed.setProperty(OPTIONS, own + " " + target.getProperty(OPTIONS));
-            }
+        if (turns == null || parsed == null) {
+            return parsed;
+        }
+        if (!SimSocketFactory.class.getName().equals(parsed.getProperty("socketFactory"))) {
+            parsed.putAll(target(turns));
+        }
+        Object virtualCluster = parsed.remove(JdbcAddress.VIRTUAL_CLUSTER);
+        if (virtualCluster != null) {
+            // Of two options that name a virtual cluster, the later one counts.
+            String options = parsed.getProperty("options", "") + " -ccluster=" + virtualCluster;
+            parsed.setProperty("options", options.stripLeading());
         }
         return parsed;
     }
