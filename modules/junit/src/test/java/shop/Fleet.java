@@ -17,6 +17,7 @@ import io.biplane.junit.sim.Sql;
 import org.junit.jupiter.api.BeforeEach;
 
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -154,6 +155,20 @@ public class Fleet {
         assertThat(timeOf(a, "SELECT 1")).isBetween(Duration.ofMillis(400), Duration.ofMillis(450));
         chaos.healAll();
         assertThat(timeOf(a, "SELECT 1")).isLessThan(Duration.ofMillis(50));
+    }
+
+    @BiplaneTest(seeds = 1)
+    void a_reply_that_arrives_during_a_pause_is_no_timeout(ExecutorService threads)
+            throws Exception {
+        App<Connection> a = apps.start(
+                "a",
+                db -> DriverManager.getConnection(
+                        db.url() + "&socketTimeout=1&options=-cstatement_timeout=9s"));
+        Future<Boolean> reply = threads.submit(() ->
+                a.call(connection -> connection.createStatement().execute("SELECT k FROM t")));
+        clock.run("100us");
+        chaos.pause(a, "2s");
+        assertThat(reply.get()).isTrue();
     }
 
     private static long aheadMillis(App<?> app) throws Exception {

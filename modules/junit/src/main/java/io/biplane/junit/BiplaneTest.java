@@ -38,7 +38,9 @@ import java.lang.annotation.Target;
  * default load unless it also takes a {@code Load} or {@code History}. Its {@code Chaos} can also
  * strike the application's commits and connections, by table or with {@code random()}, and its
  * failure shows the SQL: see docs/jdbc-tests.md. With {@code biplane-spring}, a Spring Boot test is
- * such a test too, and each seed has its own context: see docs/spring.md.
+ * such a test too, and each seed has its own context: see docs/spring.md. So is a test with an
+ * {@code Apps} parameter, which starts instances of the application that can be killed, paused and
+ * cut off: see docs/instances.md.
  *
  * <p>{@code Sql} takes bind parameters, as in {@code sql.query("SELECT v FROM t WHERE k = $1", 7)}.
  * Each call runs in a new session. For a transaction over several calls, open one with

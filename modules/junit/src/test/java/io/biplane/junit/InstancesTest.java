@@ -4,11 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
 
+import shop.ClassicBugs;
 import shop.Fleet;
 import shop.FleetInRegions;
 import shop.FleetMistakes;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -25,12 +31,53 @@ class InstancesTest {
     void each_fault_has_its_effect() {
         Launched launched = Launched.run(Fleet.class, folder);
         assertThat(launched.messages()).isEmpty();
-        assertThat(launched.lines()).hasSize(5);
+        assertThat(launched.lines()).hasSize(6);
     }
 
     @Test
     void an_instance_connects_within_its_region() {
         assertThat(launch(FleetInRegions.class, "near").messages()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "lease_without_a_fencing_token, lease_with_a_fencing_token, [tokens]",
+        "lock_by_the_clock_of_the_client, lock_by_the_clock_of_the_database, [times",
+        "outbox_that_marks_before_it_sends, outbox_that_sends_before_it_marks, [delivered]"
+    })
+    void a_classic_bug_fails_under_its_fault_and_its_fix_passes(
+            String faulty, String fixed, String assertion) {
+        assertThat(aimed(faulty))
+                .singleElement()
+                .asString()
+                .contains(assertion, "the failure repeated exactly");
+        assertThat(aimed(fixed)).isEmpty();
+    }
+
+    private List<String> aimed(String test) {
+        return Launched.run(
+                        DiscoverySelectors.selectMethod(ClassicBugs.Aimed.class, test),
+                        folder,
+                        "biplane.seeds",
+                        "1",
+                        "biplane.shrink",
+                        "0")
+                .messages();
+    }
+
+    @Test
+    void random_faults_find_a_lost_message_and_are_shrunk_to_one() throws IOException {
+        Launched found = launch(
+                ClassicBugs.class, "outbox_that_marks_before_it_sends", "biplane.seeds", "6");
+        String fault = "(kill|power_off)_instance [ab] after a commit";
+        assertThat(found.messages())
+                .singleElement()
+                .asString()
+                .contains("[delivered]", "the failure repeated exactly")
+                .containsPattern("Faults\n  random-\\d+ at \\S+: " + fault + "\n(      .*\n)+\n")
+                .containsPattern("connection \\d+ from [ab] to n1");
+        assertThat(Files.readString(found.attached().getFirst().resolve("report.html")))
+                .containsPattern(fault);
     }
 
     private String failure(String test) {

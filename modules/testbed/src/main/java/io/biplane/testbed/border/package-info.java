@@ -1,6 +1,6 @@
 /**
  * The simulated side of the border: the machine outside the cluster that real clients seem to run
- * on.
+ * on. The machine of an application's instance runs the same process.
  *
  * <p>Entry type: {@link io.biplane.testbed.border.Border}. What a socket brings is a
  * {@link io.biplane.testbed.border.BorderInput}, let in as a recorded step; what it is told is a
