@@ -43,7 +43,7 @@ public class ClassicBugs {
         void run(Statement statement) throws SQLException, InterruptedException;
     }
 
-    /** The same with the one fault that each bug needs. */
+    /** The same with the one fault that each bug needs, and a harmless one. */
     public static class Aimed extends ClassicBugs {
         Aimed(Apps apps, Chaos chaos, SimClock clock, Sql sql) {
             super(apps, chaos, clock, sql);
@@ -51,6 +51,7 @@ public class ClassicBugs {
 
         @Override
         void inject(Consumer<App<?>> needed, App<?> victim) {
+            chaos.skewClock(victim, 10);
             needed.accept(victim);
         }
     }

@@ -45,12 +45,13 @@ class InstancesTest {
         "lock_by_the_clock_of_the_client, lock_by_the_clock_of_the_database, [times",
         "outbox_that_marks_before_it_sends, outbox_that_sends_before_it_marks, [delivered]"
     })
-    void a_classic_bug_fails_under_its_fault_and_its_fix_passes(
+    void a_classic_bug_is_shrunk_to_its_fault_and_its_fix_passes(
             String faulty, String fixed, String assertion) {
         assertThat(aimed(faulty))
                 .singleElement()
                 .asString()
-                .contains(assertion, "the failure repeated exactly");
+                .contains(assertion, "1 of 2 steps are enough", "the failure repeated exactly")
+                .doesNotContain("clock_skew_instance");
         assertThat(aimed(fixed)).isEmpty();
     }
 
@@ -59,9 +60,7 @@ class InstancesTest {
                         DiscoverySelectors.selectMethod(ClassicBugs.Aimed.class, test),
                         folder,
                         "biplane.seeds",
-                        "1",
-                        "biplane.shrink",
-                        "0")
+                        "1")
                 .messages();
     }
 
