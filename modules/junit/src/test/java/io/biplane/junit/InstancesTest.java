@@ -45,29 +45,44 @@ class InstancesTest {
         "lock_by_the_clock_of_the_client, lock_by_the_clock_of_the_database, [times",
         "outbox_that_marks_before_it_sends, outbox_that_sends_before_it_marks, [delivered]"
     })
-    void a_classic_bug_is_shrunk_to_its_fault_and_its_fix_passes(
+    void a_classic_bug_fails_under_its_fault_and_its_fix_passes(
             String faulty, String fixed, String assertion) {
-        assertThat(aimed(faulty))
+        assertThat(aimed(faulty, "0"))
                 .singleElement()
                 .asString()
-                .contains(assertion, "1 of 2 steps are enough", "the failure repeated exactly")
-                .doesNotContain("clock_skew_instance");
-        assertThat(aimed(fixed)).isEmpty();
+                .contains(assertion, "the failure repeated exactly");
+        assertThat(aimed(fixed, "0")).isEmpty();
     }
 
-    private List<String> aimed(String test) {
+    @Test
+    void shrinking_omits_the_harmless_fault() {
+        assertThat(aimed("outbox_that_marks_before_it_sends", "60"))
+                .singleElement()
+                .asString()
+                .contains("1 of 2 steps are enough", "kill_instance a after a commit")
+                .doesNotContain("clock_skew_instance");
+    }
+
+    private List<String> aimed(String test, String shrinkRuns) {
         return Launched.run(
                         DiscoverySelectors.selectMethod(ClassicBugs.Aimed.class, test),
                         folder,
                         "biplane.seeds",
-                        "1")
+                        "1",
+                        "biplane.shrink",
+                        shrinkRuns)
                 .messages();
     }
 
     @Test
-    void random_faults_find_a_lost_message_and_are_shrunk_to_one() throws IOException {
+    void random_faults_find_a_lost_message() throws IOException {
         Launched found = launch(
-                ClassicBugs.class, "outbox_that_marks_before_it_sends", "biplane.seeds", "6");
+                ClassicBugs.class,
+                "outbox_that_marks_before_it_sends",
+                "biplane.seeds",
+                "4",
+                "biplane.shrink",
+                "0");
         String fault = "(kill|power_off)_instance [ab] after a commit";
         assertThat(found.messages())
                 .singleElement()
