@@ -116,7 +116,7 @@ final class TableRanges {
 
     private static Optional<String> ofStored(SimCluster cluster, RangeDescriptor range) {
         return cluster.storedTables()
-                .at(range.span().start())
+                .firstIn(range.span())
                 .map(table -> name(
                         table.virtualCluster() + "." + table.name().table(),
                         numbered(cluster, table.span()),

@@ -7,6 +7,7 @@ import io.biplane.base.key.Timestamp;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.kvserver.spanconfig.SpanConfigs;
 import io.biplane.settings.zone.SpanConfig;
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.catalog.CatalogKeys;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
@@ -45,7 +46,7 @@ public final class StoredTables {
      *
      * @param virtualCluster {@code system} for all tables of a cluster that is not virtualized
      */
-    public record Table(String virtualCluster, QualifiedName name, Span span) {}
+    public record Table(String virtualCluster, QualifiedName name, ObjectType type, Span span) {}
 
     private final SimCluster cluster;
 
@@ -134,12 +135,17 @@ public final class StoredTables {
         return isReadable(SystemTables.tenants());
     }
 
-    /** The table that holds a key. */
-    public Optional<Table> at(Key key) {
+    /**
+     * The first table or sequence in a span; empty if the span starts outside all objects. Types,
+     * views and schemas have spans too, but no rows.
+     */
+    public Optional<Table> firstIn(Span span) {
         return tenants()
-                .filter(tenant -> TenantKeys.tables(tenant.id()).contains(key))
+                .filter(tenant -> TenantKeys.tables(tenant.id()).contains(span.start()))
                 .flatMap(this::tablesOf)
-                .filter(table -> table.span().contains(key))
+                .dropWhile(table -> !table.span().contains(span.start()))
+                .filter(table -> table.type() == ObjectType.TABLE || table.type() == ObjectType.SEQUENCE)
+                .filter(table -> table.span().overlaps(span))
                 .findFirst();
     }
 
@@ -193,6 +199,7 @@ public final class StoredTables {
                 .map(table -> new Table(
                         tenant.name(),
                         catalog.qualifiedName(table),
+                        table.info().type(),
                         KeyEncoding.tableSpan(prefix, table.id())));
     }
 
