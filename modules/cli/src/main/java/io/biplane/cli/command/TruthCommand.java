@@ -9,21 +9,25 @@ import io.biplane.raft.config.PlantedBug;
 import io.biplane.raft.truth.Truth;
 import io.biplane.raft.truth.TruthOptions;
 import io.biplane.raft.truth.TruthReport;
+import io.biplane.raft.truth.TruthTable;
 import io.biplane.report.export.JsonText;
 import io.biplane.search.process.CliEnvironment;
 import io.biplane.search.process.ExitCode;
+import io.biplane.search.regions.RegionTruth;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 
 /** {@code biplane truth}: published curves and closed forms, measured beside published. */
 @Command(
         name = "truth",
-        description = "Reproduce published Raft measurements and compare the results with them.")
+        description = "Measure Raft and multi-region latencies, and compare them with published figures.")
 final class TruthCommand implements Callable<Integer> {
     private final CliEnvironment environment;
 
@@ -43,6 +47,9 @@ final class TruthCommand implements Callable<Integer> {
                             + " fail a gate; the invariants detect the others.")
     private PlantedBug bug;
 
+    @Option(names = "--regions", description = "Measure only the multi-region rows.")
+    private boolean isRegionsOnly;
+
     @Mixin
     private OutputFormat format;
 
@@ -57,7 +64,9 @@ final class TruthCommand implements Callable<Integer> {
     public Integer call() {
         TruthOptions options = TruthOptions.defaults().withSeed(seed).with(bug);
         TruthProgress progress = new TruthProgress(environment);
-        TruthReport report = Truth.run(options, StackTruth.tables(options), progress);
+        List<TruthTable> tables = new ArrayList<>(isRegionsOnly ? List.of() : StackTruth.tables(options));
+        tables.add(RegionTruth.table(seed));
+        TruthReport report = Truth.run(options, tables, progress);
         progress.end();
         environment
                 .out()

@@ -102,7 +102,7 @@ public record TruthReport(TruthOptions options, List<Row> rows, List<String> not
 
     private static String verdict(Row row) {
         if (row.isEndless()) {
-            return "FAIL: an election did not end";
+            return "FAIL: a trial did not end";
         }
         if (!row.isGate()) {
             return "shown";

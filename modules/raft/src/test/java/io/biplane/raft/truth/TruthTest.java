@@ -103,7 +103,7 @@ class TruthTest {
         TruthReport report = new TruthReport(SAMPLED, List.of(shown), List.of());
         assertThat(report.passed()).isFalse();
         assertThat(report.render())
-                .contains("FAIL: an election did not end")
+                .contains("FAIL: a trial did not end")
                 .endsWith("FAIL: 0 of 0 gate rows within tolerance\n");
     }
 
