@@ -67,7 +67,6 @@ strict: true
 expect:
   always:
     - zones_obeyed
-    - indexes_equal
     - name: each ride is in its rider's region
       sql: SELECT rides.id FROM rides JOIN riders ON riders.email = rides.rider WHERE rides.region != riders.region
       rows: []

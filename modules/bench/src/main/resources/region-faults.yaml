@@ -1,7 +1,7 @@
 scenario: a global table stays linearizable and a unique column unique while regions fail
 description: >-
   Clients in three regions read and write a global table, and sign up the same addresses in a table that is regional by row.
-  Clocks differ by up to 300 ms. One region is cut off, and one loses power. For many seeds: biplane run FILE --seeds 1..200.
+  Clocks differ by up to 300 ms. Regions are cut off from the others but not from their clients, and one loses power.
 
 clusters:
   east: { nodes: 9, regions: [a, b, c], storage: heap }
@@ -44,8 +44,9 @@ load:
     scripts: { insert.sql: 2, read-committed.sql: 2, move.sql: 1 }
 
 timeline:
-  - { at: 2s..3s, id: away, isolate: { one_of: [region(a), region(b), region(c)] }, for: 1s..7s }
-  - { at: 8s..10s, id: dark, power_off: { node: { one_of: [region(a), region(b), region(c)] } }, for: 1s..5s }
+  - { at: 2s..3s, id: primary, partition: { between: [[region(a)], [others]] }, for: 1s..6s }
+  - { at: 8s..10s, id: dark, power_off: { node: { one_of: [region(a), region(b), region(c)] } }, for: 1s..4s }
+  - { at: 14s..16s, id: other, partition: { between: [[region(c)], [others]] }, for: 1s..2s }
 
 warmup: 0s
 horizon: 20s
