@@ -27,7 +27,8 @@ import java.util.concurrent.Callable;
 /** {@code biplane truth}: published curves and closed forms, measured beside published. */
 @Command(
         name = "truth",
-        description = "Measure Raft and multi-region latencies, and compare them with published figures.")
+        description =
+                "Measure Raft and multi-region latencies, and compare them with published figures.")
 final class TruthCommand implements Callable<Integer> {
     private final CliEnvironment environment;
 
@@ -64,7 +65,8 @@ final class TruthCommand implements Callable<Integer> {
     public Integer call() {
         TruthOptions options = TruthOptions.defaults().withSeed(seed).with(bug);
         TruthProgress progress = new TruthProgress(environment);
-        List<TruthTable> tables = new ArrayList<>(isRegionsOnly ? List.of() : StackTruth.tables(options));
+        List<TruthTable> tables =
+                new ArrayList<>(isRegionsOnly ? List.of() : StackTruth.tables(options));
         tables.add(RegionTruth.table(seed));
         TruthReport report = Truth.run(options, tables, progress);
         progress.end();

@@ -3,7 +3,9 @@ package io.biplane.search.regions;
 import java.util.List;
 import java.util.UUID;
 
-/** A kind of statement on the tables of {@link #SCHEMA}, with the latency that is expected of it. */
+/**
+ * A kind of statement on the tables of {@link #SCHEMA}, with the latency that is expected of it.
+ */
 enum Operation {
     REGIONAL_READ("regional read"),
     REGIONAL_WRITE("regional write"),
@@ -71,8 +73,7 @@ enum Operation {
             case GLOBAL_WRITE -> "UPSERT INTO everywhere VALUES (" + fresh + ") RETURNING k";
             case LOCAL_LOOKUP -> "SELECT k FROM by_row WHERE k = " + keyOf(client);
             case LOCAL_INSERT -> "INSERT INTO by_row DEFAULT VALUES RETURNING k";
-            case CHECKED_INSERT ->
-                "INSERT INTO by_row VALUES (" + uuid(0, fresh) + ") RETURNING k";
+            case CHECKED_INSERT -> "INSERT INTO by_row VALUES (" + uuid(0, fresh) + ") RETURNING k";
             case REMOTE_LOOKUP -> "SELECT k FROM by_row WHERE k = " + keyOf(client.nearest());
         };
     }

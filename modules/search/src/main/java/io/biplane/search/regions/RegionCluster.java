@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** Three nodes in each {@link Region}, with a multi-region database. Methods drive the simulation. */
+/**
+ * Three nodes in each {@link Region}, with a multi-region database. Methods drive the simulation.
+ */
 final class RegionCluster implements AutoCloseable {
     private static final String MAIN = "main";
     private static final int ZONES = 3;
@@ -85,8 +87,9 @@ final class RegionCluster implements AutoCloseable {
         NodeSession session = nodesOf(Region.HOME).getFirst().openSession(MAIN);
         String alter = "ALTER DATABASE defaultdb ";
         must(session, alter + "PRIMARY REGION \"" + Region.HOME.label() + "\"");
-        Region.HOME.others().forEach(other ->
-                must(session, alter + "ADD REGION \"" + other.label() + "\""));
+        Region.HOME
+                .others()
+                .forEach(other -> must(session, alter + "ADD REGION \"" + other.label() + "\""));
         must(session, alter + "SURVIVE " + goal + " FAILURE");
         Stream.concat(
                         Operation.SCHEMA.stream(),
@@ -107,7 +110,9 @@ final class RegionCluster implements AutoCloseable {
 
     private void settle() {
         simulation.runFor(SETTLE_NANOS);
-        await("the ranges obey their zones", () -> ZoneConformance.firstViolation(cluster).isEmpty());
+        await(
+                "the ranges obey their zones",
+                () -> ZoneConformance.firstViolation(cluster).isEmpty());
     }
 
     private void await(String what, BooleanSupplier condition) {
@@ -169,7 +174,8 @@ final class RegionCluster implements AutoCloseable {
     SimNode leaseholder() {
         return cluster.storedTables()
                 .named(MAIN, "regional")
-                .flatMap(table -> cluster.leaseholder(cluster.ranges(table.span()).getFirst().id()))
+                .flatMap(table -> cluster.leaseholder(
+                        cluster.ranges(table.span()).getFirst().id()))
                 .flatMap(cluster::nodeOf)
                 .orElseThrow(() -> new SetUpFailed("the regional table has no leaseholder"));
     }

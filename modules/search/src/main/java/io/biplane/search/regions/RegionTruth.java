@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Measures the rows of T7 for one survival goal: latencies, then a lost zone, then a lost region. */
+/**
+ * Measures the rows of T7 for one survival goal: latencies, then a lost zone, then a lost region.
+ */
 public final class RegionTruth {
     private static final String SECTION = "T7";
 
@@ -45,8 +47,9 @@ public final class RegionTruth {
                         .map(goal -> new TruthTable.Cell(
                                 SECTION + " SURVIVE " + goal, () -> rows(goal, seed)))
                         .toList(),
-                List.of(SECTION + ": by survival goal and client region; us-east1 is primary."
-                        + " Expected values are sums of round trips (docs/reference/ground-truth.md)."));
+                List.of(
+                        SECTION + ": by survival goal and client region; us-east1 is primary."
+                                + " Expected values are sums of round trips (docs/reference/ground-truth.md)."));
     }
 
     private static List<Row> rows(Goal goal, long seed) {
@@ -94,7 +97,8 @@ public final class RegionTruth {
     private void measureOutage() {
         // Until the times that the non-voters have closed are too old for any follower read.
         cluster.runSeconds(5);
-        List<Operation> local = List.of(Operation.BOUNDED_READ, Operation.LOCAL_LOOKUP, Operation.LOCAL_INSERT);
+        List<Operation> local =
+                List.of(Operation.BOUNDED_READ, Operation.LOCAL_LOOKUP, Operation.LOCAL_INSERT);
         List<Operation> blocked = Stream.of(Operation.values())
                 .filter(operation -> !local.contains(operation))
                 .toList();
@@ -103,7 +107,9 @@ public final class RegionTruth {
                 .toList();
         cluster.runSeconds(PATIENCE_SECONDS);
         for (int i = 0; i < blocked.size(); i++) {
-            long served = sent.get(i).stream().filter(one -> !Double.isNaN(one.millis())).count();
+            long served = sent.get(i).stream()
+                    .filter(one -> !Double.isNaN(one.millis()))
+                    .count();
             add("primary lost: " + blocked.get(i).label(), "ok", served, 0, 0);
         }
         for (Operation operation : local) {
@@ -119,7 +125,9 @@ public final class RegionTruth {
         addFailover("primary lost: failover");
         addLatency(
                 "primary lost: write at the lease",
-                medians(Operation.REGIONAL_WRITE, SURVIVORS).stream().reduce(Math::min).orElseThrow(),
+                medians(Operation.REGIONAL_WRITE, SURVIVORS).stream()
+                        .reduce(Math::min)
+                        .orElseThrow(),
                 SURVIVORS.getFirst().tripMillis(SURVIVORS.getLast()));
     }
 
@@ -138,7 +146,8 @@ public final class RegionTruth {
 
     private List<Sent> sendAll(List<Operation> operations, List<Region> clients) {
         return operations.stream()
-                .flatMap(operation -> clients.stream().map(client -> cluster.send(operation, client)))
+                .flatMap(operation ->
+                        clients.stream().map(client -> cluster.send(operation, client)))
                 .toList();
     }
 
@@ -163,6 +172,7 @@ public final class RegionTruth {
     }
 
     private void add(String name, String unit, double measured, double expected, double tolerance) {
-        rows.add(Row.gate(SECTION, goal + " " + name, unit, new Comparison(measured, expected), tolerance));
+        rows.add(Row.gate(
+                SECTION, goal + " " + name, unit, new Comparison(measured, expected), tolerance));
     }
 }

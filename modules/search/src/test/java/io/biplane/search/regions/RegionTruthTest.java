@@ -39,7 +39,8 @@ class RegionTruthTest {
     @Test
     void when_theManualGivesALatency_then_itIsTheMeasuredOne() throws IOException {
         String page = Files.readString(Path.of("../../docs/regions.md"));
-        List<List<String>> table = page.substring(page.indexOf("## Measured latencies"), page.indexOf("## Scenarios"))
+        List<List<String>> table = page.substring(
+                        page.indexOf("## Measured latencies"), page.indexOf("## Scenarios"))
                 .lines()
                 .filter(line -> line.matches("\\|.*\\d \\|"))
                 .map(line -> Arrays.asList(line.split("\\s*[|/]\\s*")))

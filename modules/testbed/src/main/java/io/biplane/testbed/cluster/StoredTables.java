@@ -144,7 +144,8 @@ public final class StoredTables {
                 .filter(tenant -> TenantKeys.tables(tenant.id()).contains(span.start()))
                 .flatMap(this::tablesOf)
                 .dropWhile(table -> !table.span().contains(span.start()))
-                .filter(table -> table.type() == ObjectType.TABLE || table.type() == ObjectType.SEQUENCE)
+                .filter(table ->
+                        table.type() == ObjectType.TABLE || table.type() == ObjectType.SEQUENCE)
                 .filter(table -> table.span().overlaps(span))
                 .findFirst();
     }
