@@ -4,6 +4,7 @@ import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 
+import java.nio.ByteBuffer;
 import java.util.OptionalInt;
 
 /**
@@ -12,6 +13,12 @@ import java.util.OptionalInt;
  */
 public final class KeyPrinter {
     private static final int BYTES_MARKER = 0x12;
+
+    /** Markers of a float, which is also the first part of an enum's value. */
+    private static final int FLOAT_NEGATIVE = 0x03;
+
+    private static final int FLOAT_ZERO = 0x04;
+    private static final int FLOAT_POSITIVE = 0x05;
 
     private KeyPrinter() {}
 
@@ -92,6 +99,14 @@ public final class KeyPrinter {
                     value = value << 8 | (bytes[at] & 0xff);
                 }
                 text.append('/').append(value);
+            } else if (bytes[at] == FLOAT_ZERO) {
+                text.append("/0.0");
+                at++;
+            } else if ((bytes[at] == FLOAT_POSITIVE || bytes[at] == FLOAT_NEGATIVE)
+                    && at + Long.BYTES < bytes.length) {
+                long bits = ByteBuffer.wrap(bytes).getLong(at + 1);
+                text.append('/').append(Double.longBitsToDouble(bytes[at] == FLOAT_POSITIVE ? bits : ~bits));
+                at += 1 + Long.BYTES;
             } else if ((bytes[at] & 0xff) == BYTES_MARKER) {
                 int end = at + 1;
                 while (end < bytes.length && bytes[end] != 0) {
