@@ -51,9 +51,15 @@ final class ChartPages {
     /** One value a second, from {@code from} until before {@code to}. */
     record Charts(long from, long to, int window, List<Series> series, List<Fault> faults) {}
 
-    /** @param p99 in milliseconds; empty for a second without operations */
+    /**
+     * @param p99 in milliseconds; empty for a second without operations
+     * @param regions empty if no cluster spans several
+     */
     record Series(
-            String name, List<Integer> ok, List<Integer> errors, List<Optional<Double>> p99) {}
+            String name, List<Integer> ok, List<Integer> errors, List<Optional<Double>> p99, List<RegionSeries> regions) {}
+
+    /** The latency of a virtual cluster's clients in one region. */
+    record RegionSeries(String name, List<Optional<Double>> p99) {}
 
     /**
      * @param until empty while it lasts
@@ -138,25 +144,38 @@ final class ChartPages {
     }
 
     private static Charts charts(PageQuery query, Stream<String> names) {
+        List<String> regions = query.statuses().stream()
+                .map(status -> SystemPages.regions(query, status))
+                .filter(own -> own.size() > 1)
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
         return new Charts(
                 query.fromSecond(),
                 query.toSecond(),
                 query.windowSeconds(),
-                names.map(name -> series(query, name)).toList(),
+                names.map(name -> series(query, name, regions)).toList(),
                 faults(query));
     }
 
-    private static Series series(PageQuery query, String name) {
-        List<Traffic.Point> points =
-                query.watch().traffic().points(name, query.fromSecond(), query.toSecond());
+    private static Series series(PageQuery query, String name, List<String> regions) {
+        Traffic traffic = query.watch().traffic();
+        List<Traffic.Point> points = traffic.points(name, query.fromSecond(), query.toSecond());
         return new Series(
                 name,
                 points.stream().map(Traffic.Point::ok).toList(),
                 points.stream().map(Traffic.Point::errors).toList(),
-                points.stream()
-                        .map(point -> Optional.of(Json.millis(point.p99Nanos()))
-                                .filter(any -> !point.isEmpty()))
+                p99(points),
+                regions.stream()
+                        .map(region -> new RegionSeries(region, p99(traffic.points(name, region, query.fromSecond(), query.toSecond()))))
                         .toList());
+    }
+
+    private static List<Optional<Double>> p99(List<Traffic.Point> points) {
+        return points.stream()
+                .map(point -> Optional.of(Json.millis(point.p99Nanos()))
+                        .filter(any -> !point.isEmpty()))
+                .toList();
     }
 
     /** Faults name nodes and statements, so only operators see them. */

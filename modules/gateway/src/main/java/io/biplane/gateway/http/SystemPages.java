@@ -13,6 +13,7 @@ import io.biplane.testbed.result.FaultWindow;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -25,6 +26,7 @@ final class SystemPages {
 
     record Node(
             String name,
+            String region,
             String place,
             String state,
             String version,
@@ -103,10 +105,21 @@ final class SystemPages {
         return ranges(query, query.status()).stream().map(Range::state).toList();
     }
 
+    /** In the order of their first nodes. */
+    static List<String> regions(PageQuery query, ClusterStatus status) {
+        return status.nodes().stream()
+                .map(node -> query.cluster(status).node(node.name()).config().region())
+                .distinct()
+                .toList();
+    }
+
+    /** The nodes of a region are adjacent. */
     static List<Node> nodes(PageQuery query, ClusterStatus status) {
+        List<String> regions = regions(query, status);
         return status.nodes().stream()
                 .map(node -> new Node(
                         node.name(),
+                        query.cluster(status).node(node.name()).config().region(),
                         query.cluster(status).node(node.name()).config().zone(),
                         node.state(),
                         node.binary().toString(),
@@ -114,6 +127,7 @@ final class SystemPages {
                         node.ranges().leases(),
                         node.ranges().leaders(),
                         node.ranges().replicas()))
+                .sorted(Comparator.comparingInt(node -> regions.indexOf(node.region())))
                 .toList();
     }
 

@@ -14,6 +14,7 @@ import io.biplane.testbed.measure.Samples;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
@@ -23,6 +24,9 @@ import java.util.stream.LongStream;
  *
  * <p>An operation of a simulated load is timed by its client, from when it was due. A statement of
  * any other session is timed by its SQL server. Both count in the second in which they end.
+ *
+ * <p>They also count in a region: that of a client which has one, and otherwise that of the node
+ * which ran the session's last statement.
  */
 public final class Traffic {
     private static final long SECOND_NANOS = 1_000_000_000L;
@@ -32,6 +36,13 @@ public final class Traffic {
 
     private final LiveRun run;
     private final TreeMap<String, Series> series = new TreeMap<>();
+
+    /** By virtual cluster, then by region. */
+    private final TreeMap<String, TreeMap<String, Series>> regional = new TreeMap<>();
+
+    /** The region of the node that ran the last statement of each simulated client. */
+    private final TreeMap<String, String> gatewayRegions = new TreeMap<>();
+
     private final TreeMap<String, TenantId> ids = new TreeMap<>();
     private final TreeSet<String> simulatedClients = new TreeSet<>();
 
@@ -90,7 +101,18 @@ public final class Traffic {
 
     /** One point for each whole second in {@code [fromSecond, toSecond)} that is over. */
     public List<Point> points(String virtualCluster, long fromSecond, long toSecond) {
-        Series own = series.getOrDefault(virtualCluster, new Series());
+        return points(series.getOrDefault(virtualCluster, new Series()), fromSecond, toSecond);
+    }
+
+    /** The same of the clients in one region. */
+    public List<Point> points(String virtualCluster, String region, long fromSecond, long toSecond) {
+        return points(
+                regional.getOrDefault(virtualCluster, new TreeMap<>()).getOrDefault(region, new Series()),
+                fromSecond,
+                toSecond);
+    }
+
+    private List<Point> points(Series own, long fromSecond, long toSecond) {
         own.closeBefore(nowSecond());
         return LongStream.range(Math.max(0, fromSecond), Math.min(toSecond, nowSecond()))
                 .mapToObj(second -> own.closed.getOrDefault(second, new Point(second, 0, 0, 0, 0)))
@@ -101,10 +123,13 @@ public final class Traffic {
         return run.sinceZeroNanos() / SECOND_NANOS;
     }
 
-    private void add(String virtualCluster, long tookNanos, boolean isOk) {
+    private void add(String virtualCluster, Optional<String> region, long tookNanos, boolean isOk) {
         if (run.hasStarted()) {
             series.computeIfAbsent(virtualCluster, any -> new Series())
                     .add(nowSecond(), tookNanos, isOk);
+            region.ifPresent(name -> regional.computeIfAbsent(virtualCluster, any -> new TreeMap<>())
+                    .computeIfAbsent(name, any -> new Series())
+                    .add(nowSecond(), tookNanos, isOk));
         }
     }
 
@@ -116,14 +141,19 @@ public final class Traffic {
             TenantId before = ids.put(name, started.tenant());
             if (before != null && !before.equals(started.tenant())) {
                 series.remove(name);
+                regional.remove(name);
             }
         }
     }
 
     private void onMeasurement(String host, Measurement measurement) {
-        if (measurement instanceof SessionMeasurement.Ran ran
-                && !simulatedClients.contains(ran.client())) {
-            add(SimClusters.beside(host, ran.virtualCluster()), ran.tookNanos(), ran.isSuccess());
+        if (measurement instanceof SessionMeasurement.Ran ran) {
+            String region = run.simulation().network().endpoint(host).region();
+            if (simulatedClients.contains(ran.client())) {
+                gatewayRegions.put(ran.client(), region);
+            } else {
+                add(SimClusters.beside(host, ran.virtualCluster()), Optional.of(region), ran.tookNanos(), ran.isSuccess());
+            }
         }
     }
 
@@ -142,6 +172,7 @@ public final class Traffic {
                 Entry entry) {
             add(
                     SimClusters.beside(client.balancer(), client.address()),
+ client.load().regionOf(client.number()).or(() -> Optional.ofNullable(gatewayRegions.get(client.name()))),
                     atNanos - pending.dueAtNanos(),
                     outcome == Samples.Outcome.OK);
         }

@@ -14,8 +14,11 @@ const DASHES = [[], [8, 4], [2, 3], [10, 3, 2, 3]];
 
 const css = name => getComputedStyle(document.documentElement).getPropertyValue(name);
 
-/** A line differs from the others in colour and in its dashes. */
-const style = index => ({ colour: `--series-${index % COLOURS}`, dash: DASHES[index % DASHES.length] });
+/** A line differs from the others in colour and in its dashes. An index that is a pair chooses them separately. */
+function style(index) {
+  const [colour, dash = colour] = [index].flat();
+  return { colour: `--series-${colour % COLOURS}`, dash: DASHES[dash % DASHES.length] };
+}
 
 const timeRange = ({ from, to }) => [from, Math.max(to + 1, 30)];
 
@@ -140,6 +143,11 @@ export function Traffic({ charts, loadIn, streams = [] }) {
   const busy = charts.series.map((series, index) => ({ ...series, index: (index + all - 1) % all }))
     .filter(series => seconds(series) >= (short(series.name) === 'system' && most > 10 ? 4 : 1));
   const lines = field => busy.map(series => ({ name: series.name, index: series.index, values: series[field] }));
+  // Among several virtual clusters, each keeps its colour, and the dashes are the region's.
+  const regional = busy.flatMap(series => series.regions.map(({ name, p99 }, region) => busy.length > 1
+    ? { name: `${series.name} ${name}`, index: [series.index, region], values: p99 }
+    : { name, index: series.index + 1 + region, values: p99 }))
+    .filter(line => line.values.some(value => value !== null));
   const isIdle = busy.every(series => series.p99.slice(-15).every(value => value === null));
   const start = store.state.operator && loadIn
     && html`<button id="start-load" class="primary" onClick=${() => send(`\\load start ${loadIn}`)}>Start a load in ${loadIn}</button>`;
@@ -148,6 +156,7 @@ export function Traffic({ charts, loadIn, streams = [] }) {
     <div class="charts">
       <${Chart} id="throughput" title="Throughput" unit="operations/s" charts=${charts} lines=${lines('ok')} format=${number} />
       <${Chart} id="latency" title="p99 latency" unit="log scale" charts=${charts} lines=${lines('p99')} format=${millis} log />
+      ${regional.length > 0 && html`<${Chart} id="regional-latency" title="p99 by region" charts=${charts} lines=${regional} format=${millis} log />`}
       <${Chart} id="errors" title="Errors" unit="per second" charts=${charts} lines=${lines('errors')} format=${number} last=${streams.length === 0} />
       ${streams.length > 0 && html`<${LagChart} charts=${charts} streams=${streams} />`}
       ${busy.length === 0 && html`<div class="no-traffic"><p>No client has sent anything in this time.</p>${start}</div>`}

@@ -21,6 +21,22 @@ export function offerNode({ name, state, place }) {
   ]);
 }
 
+/** `others` are the names of the other regions. A region's fault hits its nodes in every cluster. */
+export function offerRegion({ name, nodes }, others) {
+  const region = `region(${name})`;
+  const down = nodes.filter(node => node.state === 'down').map(node => node.name);
+  offer(`Region ${name}`, nodes.map(node => node.name).join(', '), [
+    ...(down.length === nodes.length ? [] : [
+      fault('Cut the power', `power_off ${region}`),
+      fault('Kill its nodes', `kill ${region}`),
+      fault('Isolate', `isolate ${region}`),
+      ...others.map(other => fault(`Cut off from ${other}`, `partition: { between: [[${region}], [region(${other})]] }`)),
+      fault('Delay by 100 ms', `slow_network: { from: ${region}, extra: 100ms }`),
+    ]),
+    down.length > 0 && fault('Restart its dead nodes', `restart [${down.join(', ')}]`),
+  ]);
+}
+
 export function offerLink(from, to, active) {
   offer(`Link from ${from} to ${to}`, 'A fault lasts until you heal it.', [
     ...active.map(({ label, step }) => fault(`Heal ${label}`, `heal ${step}`)),

@@ -1,7 +1,7 @@
 // Small components that several pages share. A state always has a word or a sign beside its colour.
 import { html } from './lib.js';
 import { navigate, refetch, store } from './store.js';
-import { offerLink, offerNode } from './faults.js';
+import { offerLink, offerNode, offerRegion } from './faults.js';
 import { count, millis, number, short } from './format.js';
 
 const SIGNS = { good: '✓', bad: '✕', warn: '!', idle: '–' };
@@ -59,11 +59,28 @@ export const Target = ({ onClick, class: kind = 'name', children, ...attributes 
   ? html`<button class=${kind} aria-haspopup="dialog" onClick=${onClick} ...${attributes}>${children}</button>`
   : html`<span class=${kind}>${children}</span>`;
 
-export const NodeTiles = ({ nodes }) => html`<div class="tiles">${nodes.map(node => html`
-  <${Target} key=${node.name} class="tile ${toneOf(node.state)}" data-node=${node.name} onClick=${() => offerNode(node)}>
+/** Each region as { name, nodes }. */
+export const regionsOf = nodes => [...Map.groupBy(nodes, node => node.region)].map(([name, own]) => ({ name, nodes: own }));
+
+export const Region = ({ name, regions }) => html`<${Target} data-region=${name} title=${name}
+  onClick=${() => offerRegion(regions.find(region => region.name === name), regions.map(region => region.name).filter(other => other !== name))}>${name}<//>`;
+
+function Tile({ node, hasVersion }) {
+  const details = [hasVersion && `v${node.version}`, node.state !== 'down' && count(node.leases, 'lease')];
+  return html`<${Target} class="tile ${toneOf(node.state)}" data-node=${node.name} onClick=${() => offerNode(node)}>
     <b>${short(node.name)}</b><${Badge} state=${node.state} />
-    <small>v${node.version}${node.state !== 'down' && ` · ${count(node.leases, 'lease')}`}</small>
-  <//>`)}</div>`;
+    <small>${details.filter(Boolean).join(' · ') || count(0, 'lease')}</small>
+  <//>`;
+}
+
+/** A region's column is narrow, so its tiles name their releases only if those differ. */
+export function NodeTiles({ nodes }) {
+  const regions = regionsOf(nodes);
+  const hasVersion = regions.length === 1 || nodes.some(node => node.version !== nodes[0].version);
+  const tiles = own => html`<div class="tiles">${own.map(node => html`<${Tile} key=${node.name} node=${node} hasVersion=${hasVersion} />`)}</div>`;
+  return regions.length <= 1 ? tiles(nodes) : html`<div class="regions">${regions.map(({ name, nodes }) => html`
+    <div key=${name} class="region" role="group" aria-label="Region ${name}"><${Region} name=${name} regions=${regions} />${tiles(nodes)}</div>`)}</div>`;
+}
 
 /** One entry for probes that all agree, and otherwise those that fail. */
 function summary(probes) {
@@ -98,8 +115,11 @@ function moveInMatrix(event) {
   (at(1) ?? at(2))?.focus();
 }
 
+const RegionHeads = ({ regions }) => regions.length > 1 && html`<tr><td></td>${regions.map(({ name, nodes }) => html`
+  <th class="of-region" scope="col" colspan=${nodes.length} title=${name}>${name}</th>`)}</tr>`;
+
 export const Matrix = ({ network: { nodes, links, faults } }) => html`<table class="matrix" onKeyDown=${moveInMatrix}>
-  <thead><tr><td></td>${nodes.map(node => html`<th scope="col">${short(node.name)}</th>`)}</tr></thead>
+  <thead><${RegionHeads} regions=${regionsOf(nodes)} /><tr><td></td>${nodes.map(node => html`<th scope="col">${short(node.name)}</th>`)}</tr></thead>
   <tbody>${nodes.map((from, row) => html`<tr key=${from.name}><th scope="row">${short(from.name)}</th>${nodes.map((to, column) => {
     if (from === to) return html`<td></td>`;
     const [tone, text, words] = linkState(links[row][column], from.state !== 'down' && to.state !== 'down');

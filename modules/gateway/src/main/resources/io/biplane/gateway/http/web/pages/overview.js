@@ -1,6 +1,6 @@
 // The two planes at work: the overview of everything, and one virtual cluster's metrics.
 import { html, useState } from '../lib.js';
-import { address, Badge, Card, Events, Link, Matrix, NodeTiles, Strip, Target } from '../parts.js';
+import { address, Badge, Card, Events, Link, Matrix, NodeTiles, regionsOf, Strip, Target } from '../parts.js';
 import { Traffic } from '../charts.js';
 import { ActiveFaults, offerVirtualCluster } from '../faults.js';
 import { Streams } from '../streams.js';
@@ -26,8 +26,8 @@ function Links({ network }) {
   </details>`;
 }
 
-/** `brief` leaves room for a second cluster. */
-function Cluster({ cluster: { name, virtualized, planes, nodes, network }, brief }) {
+/** `brief` leaves room for a second cluster, and `briefPlanes` for the nodes. */
+function Cluster({ cluster: { name, virtualized, planes, nodes, network }, brief, briefPlanes = brief }) {
   const [system, ...data] = planes;
   const heading = brief ? 'unseen' : null;
   return html`<section class="card cluster ${brief ? 'brief' : ''}" data-cluster=${name}>
@@ -35,10 +35,10 @@ function Cluster({ cluster: { name, virtualized, planes, nodes, network }, brief
     <${Link} class="ranges" href=${address(name ? `${name}.system` : 'system', 'ranges')}>Ranges<//>
     ${virtualized && (data.length > 0 || !brief) && html`<div class="layer data">
       <h3 class=${heading}>Data planes ${data.length === 0 && html`<small>none yet</small>`}</h3>
-      ${data.map(plane => html`<${Plane} key=${plane.info.id} plane=${plane} brief=${brief} />`)}</div>`}
+      ${data.map(plane => html`<${Plane} key=${plane.info.id} plane=${plane} brief=${briefPlanes} />`)}</div>`}
     <div class="layer control">
       <h3 class=${heading}>${virtualized ? 'Control plane' : 'One plane, not virtualized'}</h3>
-      ${system && html`<${Plane} plane=${system} brief=${brief} />`}
+      ${system && html`<${Plane} plane=${system} brief=${briefPlanes} />`}
       <${NodeTiles} nodes=${nodes} />
       ${nodes.length > 1 && html`<${Links} network=${network} />`}
     </div>
@@ -56,7 +56,7 @@ export function Overview({ data: { clusters, charts, streams, pairs }, state }) 
   const hasRoom = !state.extras.lesson && first.nodes.length <= 6;
   return html`<div class="overview filling">
     <div class="stack">
-      <${Cluster} cluster=${first} brief=${!!second} />
+      <${Cluster} cluster=${first} brief=${!!second} briefPlanes=${!!second || (!!state.extras.lesson && regionsOf(first.nodes).length > 1)} />
       ${second && html`<${Streams} streams=${streams} pairs=${pairs} clusters=${clusters} /><${Cluster} cluster=${second} brief />`}
       <${ActiveFaults} faults=${charts.faults} />
       ${!second && html`<${ProbeNote} planes=${planes} />`}

@@ -1,6 +1,6 @@
 // The pages of the system virtual cluster.
 import { html } from '../lib.js';
-import { Badge, Card, Matrix, RangeStats, Table, Target } from '../parts.js';
+import { Badge, Card, Matrix, RangeStats, Region, regionsOf, Table, Target } from '../parts.js';
 import { FaultLanes, LagChart, WindowPicker } from '../charts.js';
 import { ActiveFaults, offerNode, offerVirtualCluster } from '../faults.js';
 import { StreamStatus } from '../streams.js';
@@ -12,6 +12,7 @@ export const Nodes = ({ data: { nodes, range_states } }) => html`
   <${Card} title="Nodes"><${Table} id="nodes" rows=${nodes} rowKey=${node => node.name} columns=${[
     ['Node', node => html`<${Target} data-node=${node.name} onClick=${() => offerNode(node)}>${node.name}<//>`],
     ['State', node => html`<${Badge} state=${node.state} />`],
+    ...(regionsOf(nodes).length > 1 ? [['Region', node => html`<${Region} name=${node.region} regions=${regionsOf(nodes)} />`]] : []),
     ['Zone', node => node.place],
     ['Release', node => node.version],
     ['Leases', node => node.leases, 'number'],
@@ -30,6 +31,12 @@ const Replicas = ({ range, nodes }) => html`<span class="replicas">${nodes.map((
     ${short(name)}${leads && html`<i aria-hidden="true">★</i>`}<span class="unseen"> ${words};</span></span>`;
 })}</span>`;
 
+function ReplicasByRegion({ range, nodes }) {
+  const regions = regionsOf(nodes);
+  return regions.length <= 1 ? html`<${Replicas} range=${range} nodes=${nodes} />` : html`<span class="places">${regions.map(region => html`
+    <span data-place=${region.name}><small>${region.name}</small><${Replicas} range=${range} nodes=${region.nodes} /></span>`)}</span>`;
+}
+
 export const Ranges = ({ data: { nodes, ranges } }) => html`
   <${Card} title="Ranges and leases" tools=${html`<p class="legend">
       <span class="replica holder">leaseholder</span><span class="replica">replica</span>
@@ -40,7 +47,7 @@ export const Ranges = ({ data: { nodes, ranges } }) => html`
       ['Starts at', range => html`<code>${range.start}</code>`],
       ['Belongs to', range => range.role || range.virtual_cluster || (range.start.startsWith('/Tenant') ? 'unused' : 'system')],
       ['State', range => html`<${Badge} state=${range.state} />`],
-      ['Replicas', range => html`<${Replicas} range=${range} nodes=${nodes} />`, 'wide'],
+      ['Replicas', range => html`<${ReplicasByRegion} range=${range} nodes=${nodes} />`, 'wide'],
     ]} />
   <//>`;
 
