@@ -8,6 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * Each bundled lesson makes its point, and its exercise corrects a mistake and accepts its answer.
@@ -238,6 +239,55 @@ class LessonsTest extends BrowserTest {
                     "system", "SET CLUSTER SETTING kv.tenant_rate_limiter.rate_limit = 100000");
             assertMissed(student, "The shop waits in a queue");
             student.followAnswer(0);
+        }
+    }
+
+    /** Also covers the console's regions, which would need another such cluster. */
+    @Test
+    void only_the_database_that_pays_for_it_survives_its_region() throws Exception {
+        try (Student student = played("region-lost")) {
+            assertThat(student.answers())
+                    .containsExactly(
+                            "One trip to us-east1",
+                            "One trip to another region",
+                            "None",
+                            "They are slower");
+            student.demo().type("\\time pause", "paused");
+            assertThat(browser.texts(".region:has([data-region=us-east1]) .tile.bad b"))
+                    .containsExactly("n1", "n4", "n7");
+            browser.awaitChart("regional-latency", "shop us-east1: last 2 s, lowest [\\d.]{1,3} ms");
+            browser.awaitChart("regional-latency", "bank europe-west1: last \\d{3} ms");
+            browser.assertFits("regions-overview");
+
+            browser.click(".cluster .ranges");
+            assertThat(browser.awaitText("[data-place=europe-west1] .non-voter", "non-voting"))
+                    .containsPattern("n[369]");
+            assertThat(browser.texts("[data-place=us-east1] .non-voter")).isEmpty();
+            browser.driver().executeScript("document.querySelector('#ranges tr:last-child td').scrollIntoView()");
+            browser.assertFits("regions-ranges");
+            browser.open(student.demo().url("/?cluster=system&page=network"));
+            browser.awaitText("[data-link='n2 n3']", "150");
+            browser.assertFits("regions-network");
+            browser.open(student.demo().url("/?cluster=system&page=nodes"));
+            browser.click("#nodes [data-region=us-west1]");
+            browser.awaitText("#menu[open]", "Region us-west1");
+            List<String> faults = browser.texts("#menu[open] code");
+            browser.assertFits("regions-menu");
+            browser.press(Keys.ESCAPE);
+
+            student.demo().type("\\time resume", "x1");
+            browser.open(student.demo().url("/"));
+            browser.click("[data-region=us-east1]");
+            browser.awaitText("#menu[open]", "restart [n1, n4, n7]");
+            browser.click("#menu[open] li button");
+            assertMissed(student, "A write still leaves Europe");
+            student.followAnswer(1);
+
+            assertThat(faults).hasSize(6);
+            for (String fault : faults) {
+                student.type(fault);
+            }
+            assertThat(browser.texts("#answers .error")).isEmpty();
         }
     }
 

@@ -20,7 +20,8 @@ public final class BundledLessons {
             "drain",
             "upgrade",
             "noisy-neighbour",
-            "failover");
+            "failover",
+            "region-lost");
 
     private BundledLessons() {}
 
