@@ -20,7 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The walkthroughs of {@code docs/demo.md}, {@code docs/ranges.md}, {@code docs/backup.md} and
+ * The walkthroughs of {@code docs/demo.md}, {@code docs/ranges.md}, {@code docs/regions.md}, {@code docs/backup.md} and
  * {@code docs/replication.md}, command by command. They need psql on the PATH.
  */
 @Timeout(600)
@@ -71,6 +71,13 @@ class DemoWalkTest {
     @Tag("slow")
     void psql_splits_a_table_and_sees_its_ranges() throws Exception {
         follow("ranges.md", "ranges");
+    }
+
+    /** Its latencies are in virtual time. */
+    @Test
+    @Tag("slow")
+    void psql_feels_the_distance_to_a_region_and_loses_it() throws Exception {
+        follow("regions.md", "regions");
     }
 
     /** The recordings replay without the folder, do not create it, and hold no credentials. */
