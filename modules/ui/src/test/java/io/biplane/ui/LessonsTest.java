@@ -255,7 +255,8 @@ class LessonsTest extends BrowserTest {
             student.demo().type("\\time pause", "paused");
             assertThat(browser.texts(".region:has([data-region=us-east1]) .tile.bad b"))
                     .containsExactly("n1", "n4", "n7");
-            browser.awaitChart("regional-latency", "shop us-east1: last 2 s, lowest [\\d.]{1,3} ms");
+            browser.awaitChart(
+                    "regional-latency", "shop us-east1: last 2 s, lowest [\\d.]{1,3} ms");
             browser.awaitChart("regional-latency", "bank europe-west1: last \\d{3} ms");
             browser.assertFits("regions-overview");
 
@@ -263,7 +264,9 @@ class LessonsTest extends BrowserTest {
             assertThat(browser.awaitText("[data-place=europe-west1] .non-voter", "non-voting"))
                     .containsPattern("n[369]");
             assertThat(browser.texts("[data-place=us-east1] .non-voter")).isEmpty();
-            browser.driver().executeScript("document.querySelector('#ranges tr:last-child td').scrollIntoView()");
+            browser.driver()
+                    .executeScript(
+                            "document.querySelector('#ranges tr:last-child td').scrollIntoView()");
             browser.assertFits("regions-ranges");
             browser.open(student.demo().url("/?cluster=system&page=network"));
             browser.awaitText("[data-link='n2 n3']", "150");

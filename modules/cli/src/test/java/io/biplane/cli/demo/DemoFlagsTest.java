@@ -70,6 +70,28 @@ class DemoFlagsTest {
         assertThat(session.out()).contains("system").contains("(1 row)");
     }
 
+    @Test
+    void a_global_demo_has_the_vendors_zones_and_clients_in_each_region() {
+        Session session = new Session();
+        int code = session.run(
+                "demo",
+                "--insecure",
+                "--global",
+                "--nodes",
+                "3",
+                "--with-load",
+                "-e",
+                "\\time max",
+                "-e",
+                "\\demo ls",
+                "-e",
+                "\\load start");
+        assertThat(code).as(session.err()).isZero();
+        assertThat(session.out())
+                .containsSubsequence("us-east1-b", "us-west1-a", "europe-west1-b")
+                .contains("18 clients send 30 operations a second");
+    }
+
     /** The timeline runs while one watches, and the recording of it all is replayed. */
     @Test
     @Tag("slow")

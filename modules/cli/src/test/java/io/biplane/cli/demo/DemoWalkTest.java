@@ -20,8 +20,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The walkthroughs of {@code docs/demo.md}, {@code docs/ranges.md}, {@code docs/regions.md}, {@code docs/backup.md} and
- * {@code docs/replication.md}, command by command. They need psql on the PATH.
+ * The walkthroughs of {@code docs/demo.md}, {@code docs/ranges.md}, {@code docs/regions.md},
+ * {@code docs/backup.md} and {@code docs/replication.md}, command by command. They need psql on the
+ * PATH.
  */
 @Timeout(600)
 class DemoWalkTest {

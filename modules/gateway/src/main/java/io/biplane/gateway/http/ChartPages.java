@@ -56,7 +56,11 @@ final class ChartPages {
      * @param regions empty if no cluster spans several
      */
     record Series(
-            String name, List<Integer> ok, List<Integer> errors, List<Optional<Double>> p99, List<RegionSeries> regions) {}
+            String name,
+            List<Integer> ok,
+            List<Integer> errors,
+            List<Optional<Double>> p99,
+            List<RegionSeries> regions) {}
 
     /** The latency of a virtual cluster's clients in one region. */
     record RegionSeries(String name, List<Optional<Double>> p99) {}
@@ -167,14 +171,17 @@ final class ChartPages {
                 points.stream().map(Traffic.Point::errors).toList(),
                 p99(points),
                 regions.stream()
-                        .map(region -> new RegionSeries(region, p99(traffic.points(name, region, query.fromSecond(), query.toSecond()))))
+                        .map(region -> new RegionSeries(
+                                region,
+                                p99(traffic.points(
+                                        name, region, query.fromSecond(), query.toSecond()))))
                         .toList());
     }
 
     private static List<Optional<Double>> p99(List<Traffic.Point> points) {
         return points.stream()
-                .map(point -> Optional.of(Json.millis(point.p99Nanos()))
-                        .filter(any -> !point.isEmpty()))
+                .map(point ->
+                        Optional.of(Json.millis(point.p99Nanos())).filter(any -> !point.isEmpty()))
                 .toList();
     }
 

@@ -105,9 +105,11 @@ public final class Traffic {
     }
 
     /** The same of the clients in one region. */
-    public List<Point> points(String virtualCluster, String region, long fromSecond, long toSecond) {
+    public List<Point> points(
+            String virtualCluster, String region, long fromSecond, long toSecond) {
         return points(
-                regional.getOrDefault(virtualCluster, new TreeMap<>()).getOrDefault(region, new Series()),
+                regional.getOrDefault(virtualCluster, new TreeMap<>())
+                        .getOrDefault(region, new Series()),
                 fromSecond,
                 toSecond);
     }
@@ -127,9 +129,10 @@ public final class Traffic {
         if (run.hasStarted()) {
             series.computeIfAbsent(virtualCluster, any -> new Series())
                     .add(nowSecond(), tookNanos, isOk);
-            region.ifPresent(name -> regional.computeIfAbsent(virtualCluster, any -> new TreeMap<>())
-                    .computeIfAbsent(name, any -> new Series())
-                    .add(nowSecond(), tookNanos, isOk));
+            region.ifPresent(
+                    name -> regional.computeIfAbsent(virtualCluster, any -> new TreeMap<>())
+                            .computeIfAbsent(name, any -> new Series())
+                            .add(nowSecond(), tookNanos, isOk));
         }
     }
 
@@ -152,7 +155,11 @@ public final class Traffic {
             if (simulatedClients.contains(ran.client())) {
                 gatewayRegions.put(ran.client(), region);
             } else {
-                add(SimClusters.beside(host, ran.virtualCluster()), Optional.of(region), ran.tookNanos(), ran.isSuccess());
+                add(
+                        SimClusters.beside(host, ran.virtualCluster()),
+                        Optional.of(region),
+                        ran.tookNanos(),
+                        ran.isSuccess());
             }
         }
     }
@@ -172,7 +179,9 @@ public final class Traffic {
                 Entry entry) {
             add(
                     SimClusters.beside(client.balancer(), client.address()),
- client.load().regionOf(client.number()).or(() -> Optional.ofNullable(gatewayRegions.get(client.name()))),
+                    client.load()
+                            .regionOf(client.number())
+                            .or(() -> Optional.ofNullable(gatewayRegions.get(client.name()))),
                     atNanos - pending.dueAtNanos(),
                     outcome == Samples.Outcome.OK);
         }

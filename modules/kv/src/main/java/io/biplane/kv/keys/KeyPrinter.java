@@ -105,7 +105,9 @@ public final class KeyPrinter {
             } else if ((bytes[at] == FLOAT_POSITIVE || bytes[at] == FLOAT_NEGATIVE)
                     && at + Long.BYTES < bytes.length) {
                 long bits = ByteBuffer.wrap(bytes).getLong(at + 1);
-                text.append('/').append(Double.longBitsToDouble(bytes[at] == FLOAT_POSITIVE ? bits : ~bits));
+                text.append('/')
+                        .append(Double.longBitsToDouble(
+                                bytes[at] == FLOAT_POSITIVE ? bits : ~bits));
                 at += 1 + Long.BYTES;
             } else if ((bytes[at] & 0xff) == BYTES_MARKER) {
                 int end = at + 1;

@@ -9,8 +9,8 @@ import io.biplane.base.key.Span;
 import io.biplane.base.random.SimRandom;
 
 import org.junit.jupiter.api.Test;
-import java.util.HexFormat;
 
+import java.util.HexFormat;
 import java.util.List;
 
 class KeyspaceTest {
@@ -92,7 +92,9 @@ class KeyspaceTest {
                         .append((byte) 0x12, (byte) 'a', (byte) 'b', (byte) 0, (byte) 1)))
                 .isEqualTo("/Tenant/3/Table/104/1/\"ab\"");
         assertThat(KeyPrinter.print(TenantKeys.index(three, 104, 1)
-                        .append(HexFormat.of().parseHex("053ff0000000000000" + "04" + "033fffffffffffffff" + "1261620001"))))
+                        .append(HexFormat.of()
+                                .parseHex("053ff0000000000000" + "04" + "033fffffffffffffff"
+                                        + "1261620001"))))
                 .isEqualTo("/Tenant/3/Table/104/1/1.0/0.0/-2.0/\"ab\"");
     }
 }
