@@ -38,12 +38,7 @@ final class InstanceVerbs {
         Host host = world.simulation().host(verb.host());
         Faults own = faults.of(firing.step().id());
         List<String> hosts = List.of(verb.host());
-        boolean findsNothing = switch (verb.kind()) {
-            case KILL, PAUSE -> !host.isRunning();
-            case POWER_OFF -> !host.isPowered();
-            case RESTART, ISOLATE, SLOW_NETWORK, CLOCK_JUMP, CLOCK_SKEW -> false;
-        };
-        if (findsNothing) {
+        if (verb.kind() == InstanceFault.Kind.PAUSE && !host.isRunning()) {
             firing.missed(StepOutcome.Ending.NO_EFFECT, "the instance was down");
             firing.progress().complete();
             return;
@@ -63,7 +58,7 @@ final class InstanceVerbs {
         };
         lasting.began(firing, fault);
         if (verb.kind() == InstanceFault.Kind.RESTART) {
-            fault.end();
+            List.copyOf(outagesOf(host)).forEach(Fault::end);
         }
     }
 
@@ -74,20 +69,22 @@ final class InstanceVerbs {
                 .toList();
     }
 
-    /** Of several such faults, the end of the latest starts the instance and ends the others. */
+    /** The instance starts again when the last of its outages has ended. */
     private Fault takeDown(Host host, Runnable end) {
         end.run();
         // A pause ends with its process.
         host.resume();
-        long generation = host.generation();
-        List<Fault> all = outages.computeIfAbsent(host.name(), _ -> new ArrayList<>());
-        all.add(faults.down(host.name()));
-        return all.getLast().onEnd(() -> {
-            if (host.generation() == generation) {
-                outages.remove(host.name());
-                all.forEach(Fault::end);
+        Fault outage = faults.down(host.name());
+        List<Fault> all = outagesOf(host);
+        all.add(outage);
+        return outage.onEnd(() -> {
+            if (all.remove(outage) && all.isEmpty()) {
                 world.loads().startInstance(host.name());
             }
         });
+    }
+
+    private List<Fault> outagesOf(Host host) {
+        return outages.computeIfAbsent(host.name(), _ -> new ArrayList<>());
     }
 }

@@ -84,6 +84,9 @@ final class Instances {
     }
 
     <T> Instance<T> start(String name, Optional<String> region, Apps.Factory<T> factory) {
+        if (turns.isEnding()) {
+            throw turns.unwind();
+        }
         problem(name, region).ifPresent(problem -> {
             throw RunningTest.mistake(
                     new TestMistake("apps.start(\"" + name + "\", …): " + problem));
