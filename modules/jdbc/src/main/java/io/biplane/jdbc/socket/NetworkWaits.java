@@ -46,7 +46,7 @@ final class NetworkWaits {
      */
     static void forHandshake(Network network, String client, String port, long timeoutNanos)
             throws IOException {
-        String server = Border.isBalancer(port) ? port + Loads.BALANCER : port;
+        String server = serverOf(port);
         long deadline = Waits.deadline(timeoutNanos);
         for (int retry = 0; !answers(network, client, server); retry++) {
             long pause = Math.min(TimeUnit.SECONDS.toNanos(1L << retry), Waits.remaining(deadline));
@@ -58,6 +58,25 @@ final class NetworkWaits {
                 throw new ConnectException("Connection timed out");
             }
         }
+    }
+
+    /** Waits as a socket's read does, until its link is not cut or it is closed. */
+    static void forLink(Network network, String client, String port, SimSocket socket)
+            throws IOException {
+        if (!until(
+                "a reply from " + serverOf(port),
+                () -> socket.isClosed() || answers(network, client, serverOf(port)),
+                timeout(socket.getSoTimeout()),
+                socket::close)) {
+            throw new SocketTimeoutException("Read timed out");
+        }
+        if (socket.isClosed()) {
+            throw new SocketException("Socket closed");
+        }
+    }
+
+    private static String serverOf(String port) {
+        return Border.isBalancer(port) ? port + Loads.BALANCER : port;
     }
 
     /** A socket's timeout, for which zero means none. */

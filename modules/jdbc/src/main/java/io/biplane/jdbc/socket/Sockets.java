@@ -1,5 +1,6 @@
 package io.biplane.jdbc.socket;
 
+import io.biplane.jdbc.tap.ConnectionLog;
 import io.biplane.jdbc.tap.Taps;
 import io.biplane.jdbc.thread.AppProcess;
 import io.biplane.jdbc.thread.Origin;
@@ -51,6 +52,15 @@ public final class Sockets {
         this.simulation = simulation;
         this.listener = listener;
         this.taps = new Taps(turns.time()::nowNanos);
+        taps.setLinks(this::awaitLink);
+    }
+
+    private void awaitLink(ConnectionLog connection) throws IOException {
+        SimSocket socket = open.get(connection.number());
+        if (socket != null) {
+            NetworkWaits.forLink(
+                    simulation.network(), hostOf(socket.process()), connection.port(), socket);
+        }
     }
 
     /** Lets the threads of a run connect through a border, whose output this takes over. */

@@ -309,8 +309,8 @@ final class Exchange {
     }
 
     /** A fault has ended the connection instead of passing on the reply to a commit. */
-    void lostReply() {
-        broke(committing, "committed; connection reset before the reply");
+    void lostReply(String how) {
+        broke(committing, "committed; " + how);
     }
 
     private void broke(@Nullable LoggedStatement statement, String result) {

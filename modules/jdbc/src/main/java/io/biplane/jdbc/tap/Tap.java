@@ -122,7 +122,7 @@ public final class Tap {
         }
     }
 
-    private void pass(Frame frame) throws SocketException {
+    private void pass(Frame frame) throws IOException {
         List<String> tables = exchange.received(frame);
         if (tables.isEmpty()) {
             return;
@@ -131,7 +131,7 @@ public final class Tap {
         ConnectionFault fault = taps.takeAfter(write);
         try {
             if (fault != null && fault.kind() == Kind.LOSE_COMMIT_REPLY) {
-                exchange.lostReply();
+                exchange.lostReply("connection reset before the reply");
                 throw reset(fault);
             }
         } finally {
@@ -140,10 +140,20 @@ public final class Tap {
         if (fault != null) {
             // Last, since the listener may kill this thread.
             fault.strike(log);
+            awaitLink();
         }
     }
 
-    private void edit(Frame frame) throws SocketException {
+    private void awaitLink() throws IOException {
+        try {
+            taps.links().await(log);
+        } catch (IOException broken) {
+            exchange.lostReply("no reply: " + broken.getMessage());
+            throw broken;
+        }
+    }
+
+    private void edit(Frame frame) throws IOException {
         Failing now = failing;
         if (now != null && isInPlaceOfCommit(frame, now.ending())) {
             // A statement that has changed no row loses nothing by its rollback.

@@ -5,6 +5,7 @@ import io.biplane.jdbc.thread.AppProcess;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,9 +32,16 @@ public final class Taps {
     private final SortedSet<String> writtenTables = new TreeSet<>();
     private final List<ConnectionLog> all = new ArrayList<>();
     private final Refusals refusals = new Refusals();
+    private Links links = _ -> {};
     private boolean keepsAll;
     private long connectionCount;
     private long commitCount;
+
+    /** The way from the server to the client. */
+    public interface Links {
+        /** Blocks like a read while the link of a connection is cut. */
+        void await(ConnectionLog connection) throws IOException;
+    }
 
     /** @param clock nanoseconds since the run's zero */
     public Taps(LongSupplier clock) {
@@ -52,6 +60,15 @@ public final class Taps {
 
     public Refusals refusals() {
         return refusals;
+    }
+
+    /** Lets a fault that cuts a link after a commit hold back that commit's reply. */
+    public void setLinks(Links links) {
+        this.links = links;
+    }
+
+    Links links() {
+        return links;
     }
 
     boolean keepsAll() {
