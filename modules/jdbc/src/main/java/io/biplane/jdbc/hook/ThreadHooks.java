@@ -178,9 +178,18 @@ public final class ThreadHooks {
     /** The JVM would run the hook of an instance at its own exit, even after a kill. */
     @Replaces
     public static void addShutdownHook(Runtime runtime, Thread hook) {
-        if (AppProcess.ofNewObjects() == null) {
+        if (AppProcess.ofNewObjects() instanceof AppProcess process) {
+            process.shutdownHooks().add(hook);
+        } else {
             runtime.addShutdownHook(hook);
         }
+    }
+
+    @Replaces
+    public static boolean removeShutdownHook(Runtime runtime, Thread hook) {
+        return AppProcess.current() instanceof AppProcess process
+                        && process.shutdownHooks().remove(hook)
+                || runtime.removeShutdownHook(hook);
     }
 
     @Replaces

@@ -1,5 +1,6 @@
 package io.biplane.jdbc.substitute;
 
+import io.biplane.jdbc.thread.AppProcess;
 import io.biplane.jdbc.thread.Turns;
 import io.biplane.jdbc.thread.Waits;
 
@@ -50,6 +51,7 @@ public final class FairWaits {
                 : requestsOf(turns).stream()
                         .filter(request -> request.resource() == resource)
                         .map(Request::thread)
+                        .filter(thread -> !AppProcess.isDead(thread))
                         .toList();
     }
 
@@ -82,6 +84,7 @@ public final class FairWaits {
         return requests.stream()
                 .takeWhile(earlier -> earlier.thread() != own.thread())
                 .noneMatch(earlier -> earlier.resource() == own.resource()
-                        && !(earlier.isShared() && own.isShared()));
+                        && !(earlier.isShared() && own.isShared())
+                        && !AppProcess.isDead(earlier.thread()));
     }
 }

@@ -1,6 +1,7 @@
 package io.biplane.jdbc.substitute;
 
 import io.biplane.jdbc.substitute.FairWaits.Waiting;
+import io.biplane.jdbc.thread.AppProcess;
 import io.biplane.jdbc.thread.Clocks;
 import io.biplane.jdbc.thread.Turns;
 import io.biplane.jdbc.thread.Waits;
@@ -33,6 +34,7 @@ final class SimCondition implements Condition {
     }
 
     int waiterCount() {
+        waiters.removeIf(AppProcess::isDead);
         return waiters.size();
     }
 
@@ -78,6 +80,7 @@ final class SimCondition implements Condition {
     @Override
     public void signal() {
         real.signal();
+        waiters.removeIf(AppProcess::isDead);
         waiters.poll();
     }
 

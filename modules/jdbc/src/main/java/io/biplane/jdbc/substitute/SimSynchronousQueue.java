@@ -1,5 +1,6 @@
 package io.biplane.jdbc.substitute;
 
+import io.biplane.jdbc.thread.AppProcess;
 import io.biplane.jdbc.thread.Turns;
 import io.biplane.jdbc.thread.Waits;
 
@@ -20,6 +21,7 @@ public class SimSynchronousQueue<E> extends SynchronousQueue<E> {
 
     /** A waiting thread's side of a hand-off. */
     private static final class Slot<E> {
+        private final Thread thread = Thread.currentThread();
         private @Nullable E item;
         private boolean isMatched;
     }
@@ -36,7 +38,7 @@ public class SimSynchronousQueue<E> extends SynchronousQueue<E> {
             return super.offer(item);
         }
         Objects.requireNonNull(item);
-        Slot<E> taker = takers.poll();
+        Slot<E> taker = nextOf(takers);
         if (taker != null) {
             taker.item = item;
             taker.isMatched = true;
@@ -49,7 +51,7 @@ public class SimSynchronousQueue<E> extends SynchronousQueue<E> {
         if (Turns.current() == null) {
             return super.poll();
         }
-        Slot<E> giver = givers.poll();
+        Slot<E> giver = nextOf(givers);
         if (giver == null) {
             return null;
         }
@@ -94,6 +96,11 @@ public class SimSynchronousQueue<E> extends SynchronousQueue<E> {
         return Turns.current() == null
                 ? super.take()
                 : Objects.requireNonNull(poll(Waits.FOREVER, TimeUnit.NANOSECONDS));
+    }
+
+    private @Nullable Slot<E> nextOf(Queue<Slot<E>> side) {
+        side.removeIf(slot -> AppProcess.isDead(slot.thread));
+        return side.poll();
     }
 
     private boolean await(Queue<Slot<E>> side, Slot<E> slot, long timeoutNanos)

@@ -4,8 +4,10 @@ import io.biplane.kernel.sim.Host;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * One process of an application's instance, from its machine's boot to its death. Its threads get
@@ -18,6 +20,7 @@ public final class AppProcess {
     private final Host host;
     private final long generation;
     private final Map<Object, Object> locals = new IdentityHashMap<>();
+    private final Set<Thread> shutdownHooks = new HashSet<>();
     private String death = "";
 
     /** The process that has just been booted on a machine. */
@@ -43,12 +46,27 @@ public final class AppProcess {
         return me == null || me.isInitializingClass() ? null : me.process();
     }
 
+    /**
+     * Whether a thread of the caller's run belongs to a dead process. Such a thread must not keep
+     * its place among the waiters for an object that instances share.
+     */
+    public static boolean isDead(Thread thread) {
+        return Turns.current() instanceof Turns turns
+                && turns.find(thread) instanceof AppThread other
+                && other.isDead();
+    }
+
     public String instance() {
         return instance;
     }
 
     public Host host() {
         return host;
+    }
+
+    /** Those that it has registered. They never run. */
+    public Set<Thread> shutdownHooks() {
+        return shutdownHooks;
     }
 
     public boolean isAlive() {
@@ -67,10 +85,21 @@ public final class AppProcess {
         }
     }
 
-    /** Runs a task on a new thread of this process. */
+    /**
+     * Runs a task on a new thread of this process. It inherits nothing from the caller, which at a
+     * restart is whichever thread runs the simulation.
+     */
     public void spawn(String name, Runnable task) {
-        Thread thread = turns.newThread(body -> new Thread(body, name), task, this);
+        Thread thread = turns.newThread(
+                body -> new Thread(null, body, name, 0, false),
+                () -> {
+                    Origin.track();
+                    task.run();
+                },
+                this);
         if (thread != null) {
+            thread.setContextClassLoader(
+                    turns.threads().getFirst().thread().getContextClassLoader());
             thread.setDaemon(false);
             thread.start();
         }
