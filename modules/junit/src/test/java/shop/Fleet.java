@@ -16,6 +16,7 @@ import io.biplane.junit.sim.Sql;
 
 import org.junit.jupiter.api.BeforeEach;
 
+import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -23,11 +24,18 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 /** What each fault does to an instance. */
 @Nodes(1)
@@ -95,6 +103,8 @@ public class Fleet {
         Future<?> request = threads.submit(() -> a.call(worker -> {
             try {
                 Runtime.getRuntime().addShutdownHook(hook);
+                assertThat(Runtime.getRuntime().removeShutdownHook(hook)).isTrue();
+                Runtime.getRuntime().addShutdownHook(hook);
                 worker.execute("BEGIN; INSERT INTO t VALUES (1)");
                 Thread.sleep(2_000);
                 return true;
@@ -126,6 +136,54 @@ public class Fleet {
     }
 
     @BiplaneTest(seeds = 1)
+    void outages_overlap_and_the_dead_wait_for_nothing() throws Exception {
+        Semaphore permits = new Semaphore(0, true);
+        BlockingQueue<String> broker = new SynchronousQueue<>();
+        Lock lock = new ReentrantLock();
+        Condition signal = lock.newCondition();
+        ThreadLocal<String> inherited = new InheritableThreadLocal<>();
+        inherited.set("started with another thread's value");
+        App<?> a = apps.start("a", _ -> {
+            events.add(Objects.requireNonNullElse(inherited.get(), "started"));
+            ExecutorService pool = Executors.newCachedThreadPool();
+            return List.of(
+                    pool.submit(
+                            () -> permits.tryAcquire(1, TimeUnit.HOURS) && events.add("permit")),
+                    pool.submit(() -> events.add(broker.take())),
+                    pool.submit(() -> {
+                        lock.lock();
+                        try {
+                            return signal.await(1, TimeUnit.HOURS) && events.add("signal");
+                        } finally {
+                            lock.unlock();
+                        }
+                    }));
+        });
+        clock.run("1ms");
+        Fault kill = chaos.kill(a, "10ms");
+        chaos.powerOff(a, "20ms");
+        Fault last = chaos.kill(a);
+        clock.run("30ms");
+        assertThat(kill.isOver()).isTrue();
+        assertThat(a.isRunning()).isFalse();
+        chaos.restart(a);
+        clock.run("1ms");
+        assertThat(last.isOver()).isTrue();
+
+        permits.release();
+        assertThat(broker.offer("message")).isTrue();
+        lock.lock();
+        try {
+            signal.signal();
+        } finally {
+            lock.unlock();
+        }
+        clock.run("1ms");
+        assertThat(events)
+                .containsExactlyInAnyOrder("started", "started", "permit", "message", "signal");
+    }
+
+    @BiplaneTest(seeds = 1)
     void after_a_power_loss_locks_stay_until_the_keep_alive_fails() throws Exception {
         App<Worker> a = apps.start("a", Worker::new);
         App<Worker> b = apps.start("b", Worker::new);
@@ -136,7 +194,8 @@ public class Fleet {
     }
 
     @BiplaneTest(seeds = 1)
-    void a_pause_stops_threads_and_a_cut_stops_statements() throws Exception {
+    void a_pause_stops_threads_and_a_cut_stops_statements(ExecutorService threads)
+            throws Exception {
         App<Worker> a = apps.start("a", Worker::new);
         a.run(Worker::tick);
         Fault pause = chaos.pause(a, "2s");
@@ -155,13 +214,13 @@ public class Fleet {
         assertThat(timeOf(a, "SELECT 1")).isBetween(Duration.ofMillis(400), Duration.ofMillis(450));
         chaos.healAll();
         assertThat(timeOf(a, "SELECT 1")).isLessThan(Duration.ofMillis(50));
+        a_reply_that_arrives_during_a_pause_is_no_timeout(threads);
     }
 
-    @BiplaneTest(seeds = 1)
-    void a_reply_that_arrives_during_a_pause_is_no_timeout(ExecutorService threads)
+    private void a_reply_that_arrives_during_a_pause_is_no_timeout(ExecutorService threads)
             throws Exception {
         App<Connection> a = apps.start(
-                "a",
+                "impatient",
                 db -> DriverManager.getConnection(
                         db.url() + "&socketTimeout=1&options=-cstatement_timeout=9s"));
         Future<Boolean> reply = threads.submit(() ->
@@ -207,8 +266,16 @@ public class Fleet {
                 .isInstanceOf(InstanceDownException.class);
         chaos.afterCommit().pause(b, "1s");
         assertThat(timeOf(b, "INSERT INTO t VALUES (4)")).isGreaterThan(Duration.ofSeconds(1));
+
+        chaos.afterCommit().isolate(b, "100ms");
+        assertThat(timeOf(b, "INSERT INTO t VALUES (5)")).isGreaterThan(Duration.ofMillis(100));
+        b.run(worker -> worker.connection.setNetworkTimeout(Runnable::run, 100));
+        chaos.afterCommit().isolate(b);
+        assertThatThrownBy(() -> timeOf(b, "INSERT INTO t VALUES (6)"))
+                .hasCauseInstanceOf(SocketTimeoutException.class);
         assertThat(sql.query("SELECT k FROM t ORDER BY k"))
-                .containsExactly(List.of(1L), List.of(3L), List.of(4L));
+                .map(List::getFirst)
+                .containsExactly(1L, 3L, 4L, 5L, 6L);
         assertThat(a.isRunning()).isTrue();
     }
 }

@@ -42,8 +42,7 @@ class InstancesTest {
     @ParameterizedTest
     @CsvSource({
         "lease_without_a_fencing_token, lease_with_a_fencing_token, [tokens]",
-        "lock_by_the_clock_of_the_client, lock_by_the_clock_of_the_database, [times",
-        "outbox_that_marks_before_it_sends, outbox_that_sends_before_it_marks, [delivered]"
+        "lock_by_the_clock_of_the_client, lock_by_the_clock_of_the_database, [times"
     })
     void a_classic_bug_fails_under_its_fault_and_its_fix_passes(
             String faulty, String fixed, String assertion) {
@@ -55,12 +54,14 @@ class InstancesTest {
     }
 
     @Test
-    void shrinking_omits_the_harmless_fault() {
+    void the_outbox_bug_shrinks_to_its_fault_and_its_fix_passes() {
         assertThat(aimed("outbox_that_marks_before_it_sends", "60"))
                 .singleElement()
                 .asString()
+                .contains("[delivered]", "the failure repeated exactly")
                 .contains("1 of 2 steps are enough", "kill_instance a after a commit")
                 .doesNotContain("clock_skew_instance");
+        assertThat(aimed("outbox_that_sends_before_it_marks", "0")).isEmpty();
     }
 
     private List<String> aimed(String test, String shrinkRuns) {
