@@ -12,8 +12,8 @@ import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.TimelineStep;
 
 /**
- * An estimate of what a run costs a warm JVM. The constants are fitted to nine bundled scenarios and
- * three drills at full size, on one core of a cloud server.
+ * An estimate of what a run costs a warm JVM. The constants are fitted to nine bundled scenarios
+ * and three drills at full size, on one core of a cloud server.
  *
  * @param idleSeconds CPU time for set-up, heartbeats and reports
  * @param loadSeconds CPU time for the clients' operations
