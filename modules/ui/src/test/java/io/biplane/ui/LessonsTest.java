@@ -286,10 +286,12 @@ class LessonsTest extends BrowserTest {
             assertMissed(student, "A write still leaves Europe");
             student.followAnswer(1);
 
-            assertThat(faults).hasSize(6);
-            for (String fault : faults) {
-                student.type(fault);
-            }
+            assertThat(faults).hasSize(6).contains("\\fault isolate region(us-west1)");
+            student.type("\\fault isolate region(us-west1)");
+            student.skip(10);
+            browser.awaitText("[data-node=n2]", "unavailable");
+            browser.assertFits("regions-isolated");
+            faults.stream().filter(fault -> !fault.contains("isolate")).forEach(student::type);
             assertThat(browser.texts("#answers .error")).isEmpty();
         }
     }
