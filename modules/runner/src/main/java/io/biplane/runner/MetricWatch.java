@@ -2,17 +2,20 @@ package io.biplane.runner;
 
 import io.biplane.runner.expect.LoadMeasures;
 import io.biplane.scenario.expect.Bound;
+import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.timeline.Condition;
 import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.measure.Samples;
+import io.biplane.testbed.measure.Silences;
 import io.biplane.testbed.observe.RunRecorder;
 import io.biplane.testbed.replication.Leg;
 
 import org.jspecify.annotations.NullMarked;
 
 import java.util.OptionalDouble;
+import java.util.stream.DoubleStream;
 
 /**
  * Evaluates one step's condition on a metric during the run, as a monitoring system does. Each
@@ -38,6 +41,9 @@ final class MetricWatch {
 
     /** Of a load's count: its value at {@link #evaluatedAtNanos}. */
     private double counted;
+
+    /** Of {@code unavailable}: where the last evaluation's window began. */
+    private long outagesFromNanos;
 
     MetricWatch(Condition.OfMetric condition, World world, RunRecorder recorder) {
         this.condition = condition;
@@ -88,11 +94,13 @@ final class MetricWatch {
                 // A wait that goes on counts with its length so far, and must fit into the window.
                 long fromNanos = Math.max(
                         0, recent.fromNanos() - (long) condition.bound().limit());
-                yield value(
-                        metric,
-                        load,
-                        world.loads().samplesWithWaiting(metric.load(), fromNanos),
-                        new Samples.Window(fromNanos, nowNanos));
+                yield metric.metric() == LoadMetric.UNAVAILABLE
+                        ? unavailable(metric, load, fromNanos, nowNanos)
+                        : value(
+                                metric,
+                                load,
+                                world.loads().samplesWithWaiting(metric.load(), fromNanos),
+                                new Samples.Window(fromNanos, nowNanos));
             }
             case RATE ->
                 load.arrivals().fromNanos() <= recent.fromNanos()
@@ -101,6 +109,21 @@ final class MetricWatch {
                         : OptionalDouble.empty();
             case PERCENT -> value(metric, load, all.endedIn(recent), ALL);
         };
+    }
+
+    /** The window keeps the last success, so that it has all of an outage of rare operations. */
+    private OptionalDouble unavailable(
+            Metric.OfLoad metric, LoadSpec load, long fromNanos, long nowNanos) {
+        String operation = metric.operation().orElse("");
+        Samples samples = world.loads().samplesWithWaiting(metric.load(), outagesFromNanos);
+        outagesFromNanos =
+                Math.clamp(samples.lastAcknowledgedNanos(operation), outagesFromNanos, fromNanos);
+        Samples.Window window = new Samples.Window(outagesFromNanos, nowNanos);
+        return DoubleStream.concat(
+                        value(metric, load, samples, window).stream(),
+                        samples.silencesSoFar(operation, window).stream()
+                                .mapToDouble(Silences.Silence::nanos))
+                .max();
     }
 
     private static OptionalDouble value(

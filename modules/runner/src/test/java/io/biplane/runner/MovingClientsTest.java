@@ -65,6 +65,27 @@ class MovingClientsTest {
     }
 
     @Test
+    void when_operationsAreRare_then_theirOutageIsStillDetected(@TempDir Path folder)
+            throws Exception {
+        VariantResult result = run("""
+                scenario: a probe every 20 s
+                clusters: { east: { nodes: 1, storage: heap } }
+                load: { kv: { workload: kv, clients: 1, rate: 0.05/s, timeout: 2s } }
+                timeline:
+                  - { at: 5s, kill: n1 }
+                  - { when: kv.unavailable > 30s, id: alert, mark: alert }
+                horizon: 70s
+                """, folder);
+
+        // The operations of 20 s, 40 s and 60 s fail.
+        assertThat(result.course().faults())
+                .filteredOn(step -> step.step().equals("alert"))
+                .singleElement()
+                .satisfies(
+                        step -> assertThat(step.fromNanos()).isBetween(60 * SECOND, 63 * SECOND));
+    }
+
+    @Test
     void when_thePrimaryStillAnswersSomeClients_then_theyStayAndTheirWritesAreLost(
             @TempDir Path folder) throws Exception {
         Failover failover = failover(

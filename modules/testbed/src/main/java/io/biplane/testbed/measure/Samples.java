@@ -474,9 +474,15 @@ public final class Samples {
 
     /** The stretches in which no operation of a kind ended ok on any range, in order of time. */
     public List<Silences.Silence> silences(String operation, Window window) {
+        return silencesSoFar(
+                operation,
+                new Window(window.fromNanos(), Math.min(window.untilNanos(), lastKnownNanos())));
+    }
+
+    /** The same for a load that still runs, in a window that ends now. */
+    public List<Silences.Silence> silencesSoFar(String operation, Window window) {
         IntPredicate wanted = wanted(operation);
-        Silences silences =
-                new Silences(window.fromNanos(), Math.min(window.untilNanos(), lastKnownNanos()));
+        Silences silences = new Silences(window.fromNanos(), window.untilNanos());
         for (int i = count - 1; i >= 0; i--) {
             if (wanted.test(i)) {
                 silences.operation(
