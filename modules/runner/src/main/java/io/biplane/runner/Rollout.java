@@ -217,6 +217,7 @@ final class Rollout {
 
     private void fail(String why) {
         firing.progress().check(Outcome.BROKEN, firing.demand(), why);
+        firing.progress().missed(StepOutcome.Ending.IN_PART, "the rollout stopped before its end");
         firing.progress().complete();
     }
 

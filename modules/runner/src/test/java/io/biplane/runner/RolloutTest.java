@@ -5,6 +5,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunVerdict;
+import io.biplane.runner.api.ThresholdResult;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.runner.driven.Driver;
 import io.biplane.scenario.language.Overrides;
@@ -90,10 +91,13 @@ class RolloutTest {
         VariantResult result = run(
                 "nodes: 3, version: '25.2'",
                 "{ at: 1s, id: roll, rollout: { version: '24.1' } }",
-                "25s");
+                "25s\nexpect: { during roll: { duration: < 10m, ranges_without_quorum: 0 } }");
 
         assertThat(failures(result))
                 .singleElement(STRING)
                 .contains("cannot go on: n3 refused to start");
+        assertThat(result.findings().thresholds())
+                .extracting(ThresholdResult::outcome)
+                .containsExactly(Outcome.UNKNOWN, Outcome.UNKNOWN);
     }
 }

@@ -195,8 +195,9 @@ public final class ThresholdEvaluator {
     }
 
     /**
-     * Whether a bound is on the course of an operator's step that the run's end cut off. A fault
-     * may be meant to stay, and a count or a time that has reached its lower bound keeps it.
+     * Whether a bound is on the course of an operator's step that the run's end cut off, or of a
+     * rollout that failed. A fault may be meant to stay, and a count or a time that has reached its
+     * lower bound keeps it.
      */
     private boolean mayStillFail(Threshold threshold, Windows.Named named) {
         Metric.Unit unit = threshold.metric().unit();
@@ -206,7 +207,15 @@ public final class ThresholdEvaluator {
                 && windows.faultsOf(named.step()).stream()
                         .anyMatch(step -> !step.action().isFault()
                                 && !step.action().heals()
-                                && windows.isUnended(step));
+                                && (windows.isUnended(step) || isFailedRollout(step)));
+    }
+
+    private boolean isFailedRollout(FaultWindow fired) {
+        return scenario.steps(fired.step()).stream()
+                        .anyMatch(step -> step.verb() instanceof ProcessVerb.Rollout)
+                && steps.stream()
+                        .anyMatch(step -> step.step().equals(fired.step())
+                                && step.ending() == StepOutcome.Ending.IN_PART);
     }
 
     private boolean lacksCalm(Threshold threshold) {
