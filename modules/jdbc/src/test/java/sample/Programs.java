@@ -724,4 +724,19 @@ public final class Programs {
             cached.shutdown();
         }
     }
+
+    static Thread catches_everything() throws InterruptedException {
+        AtomicInteger caught = new AtomicInteger();
+        Thread worker = started(() -> {
+            while (true) {
+                try {
+                    Thread.sleep(500);
+                } catch (Throwable logged) {
+                    caught.incrementAndGet();
+                }
+            }
+        });
+        Thread.sleep(1_000);
+        return worker;
+    }
 }

@@ -112,7 +112,7 @@ final class ClassRewriter extends ClassVisitor {
         } else if (isHandler) {
             out = new LoggingHandler(out);
         }
-        return new CallSites(out);
+        return new CallSites(new CatchAlls(out));
     }
 
     /** Whether the class has a method with the name and descriptor of a call. */

@@ -32,6 +32,9 @@ public final class AppThread {
 
     private static final int PAUSE_DOUBLINGS = 10;
 
+    /** After so many {@link RunEnded}, a thread is taken to catch them in a loop. */
+    private static final int UNWINDINGS_CAUGHT_MAX = 10;
+
     /** A thread that swallows {@link RunEnded} so often will never end. */
     private static final int UNWINDINGS_MAX = 1_000;
 
@@ -243,6 +246,18 @@ public final class AppThread {
             }
         }
         return new RunEnded();
+    }
+
+    /**
+     * The agent calls this at the start of a {@code catch} of {@code Throwable} or {@code Error}.
+     * It ends a worker's loop that would otherwise survive the run, as Quartz's does.
+     */
+    public static void caught(Throwable thrown) {
+        if (thrown instanceof RunEnded ended
+                && current() instanceof AppThread me
+                && me.unwindings > UNWINDINGS_CAUGHT_MAX) {
+            throw ended;
+        }
     }
 
     /** Parks until this thread has the turn. */

@@ -19,6 +19,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.net.URL;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -200,6 +201,13 @@ class RewrittenCodeTest {
         for (Object thread : (List<?>) outcome.result()) {
             ((Thread) thread).join();
         }
+    }
+
+    @Test
+    void a_worker_that_catches_everything_ends_with_the_run() throws InterruptedException {
+        Outcome outcome = run("catches_everything", 1);
+        assertThat(outcome.failures()).isEmpty();
+        assertThat(((Thread) outcome.result()).join(Duration.ofSeconds(30))).isTrue();
     }
 
     @Test
