@@ -47,6 +47,9 @@ final class SimSocket extends Socket {
     /** Bytes that were read, and of which the server does not know. */
     private int unreported;
 
+    /** Whether the client has read since it last wrote, so that its next bytes begin a request. */
+    private boolean isBetweenRequests;
+
     private int timeoutMillis;
     private boolean isClosedByPeer;
     private boolean isReset;
@@ -273,6 +276,7 @@ final class SimSocket extends Socket {
         public int read(byte[] target, int offset, int length) throws IOException {
             Objects.checkFromIndexSize(offset, length, target.length);
             sockets.checkCaller(process);
+            isBetweenRequests = true;
             return length == 0 ? 0 : tap.read(target, offset, length);
         }
 
@@ -302,6 +306,10 @@ final class SimSocket extends Socket {
                 return;
             }
             sockets.checkCaller(process);
+            if (isBetweenRequests && length > 0 && source[offset] != TERMINATE) {
+                isBetweenRequests = false;
+                Objects.requireNonNull(Turns.current()).beforeStatement();
+            }
             tap.write(source, offset, length);
         }
 

@@ -53,6 +53,7 @@ public final class Turns {
     private volatile boolean isAbandoned;
     private boolean isScheduling;
     private boolean isSignalled;
+    private @Nullable Priorities priorities;
 
     /** When a thread that is not in the background last had the turn. */
     private long foregroundNanos;
@@ -131,6 +132,18 @@ public final class Turns {
         return process == null
                 ? local(key, type, initial)
                 : type.cast(process.locals().computeIfAbsent(key, _ -> initial.get()));
+    }
+
+    /** Orders the threads' statements by priority from now on. */
+    public void use(Priorities priorities) {
+        this.priorities = priorities;
+    }
+
+    /** Waits until the calling thread may send a statement. */
+    public void beforeStatement() {
+        if (priorities != null) {
+            priorities.beforeStatement(Objects.requireNonNull(AppThread.current()));
+        }
     }
 
     /** Reports from inside the simulation that a {@link Waits#forNetwork} may be over. */

@@ -2,6 +2,7 @@ package io.biplane.junit.sim;
 
 import io.biplane.jdbc.socket.Sockets;
 import io.biplane.jdbc.substitute.SimThreadPool;
+import io.biplane.jdbc.thread.Priorities;
 import io.biplane.jdbc.thread.RunEnded;
 import io.biplane.jdbc.thread.Turns;
 import io.biplane.jdbc.thread.VirtualTime;
@@ -44,6 +45,9 @@ final class Application implements VirtualTime, Sockets.Listener {
     /** A chain of causes may be a ring. */
     private static final int CAUSES_MAX = 100;
 
+    private static final String BY_PRIORITY = "this seed orders threads by priority, which holds"
+            + " back a thread's statements for up to 100 ms per second";
+
     private final RunningTest test;
     private final Simulation simulation;
     private final long zeroNanos;
@@ -67,6 +71,11 @@ final class Application implements VirtualTime, Sockets.Listener {
         run.loads().addClientHost(Border.HOST);
         this.turns = new Turns(
                 this, simulation::random, Math.max(LIMIT_NANOS, run.scenario().horizonNanos()));
+        if (run.scenario().seed() % 2 == 0) {
+            turns.use(new Priorities(
+                    simulation.random("application.priorities"),
+                    () -> test.trace().remark(BY_PRIORITY)));
+        }
         this.sockets = Sockets.install(turns, simulation, border, this);
         this.report = new ConnectionReport(test, sockets.taps());
         this.instances = new Instances(test, simulation, turns, sockets, border);
