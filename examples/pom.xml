@@ -14,7 +14,7 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Only -Pthorough builds these. -->
-    <examples.skipped>(chaos-test|junit-.*|own-.*|outage-as-test|spring-shop).pom.xml</examples.skipped>
+    <examples.skipped>(chaos-test|junit-.*|libraries|own-.*|outage-as-test|spring-shop).pom.xml</examples.skipped>
   </properties>
 
   <dependencies>
