@@ -3,6 +3,7 @@ package libraries;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.biplane.junit.BiplaneTest;
+import io.biplane.junit.Nodes;
 import io.biplane.junit.sim.*;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -29,6 +30,7 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
  * "it is possible to recover such a job execution" and restart it. Source: the reference manual, "Transaction Configuration for
  * the JobRepository" and "Recovering a job".
  */
+@Nodes(1)
 class BatchTest {
     private static final int ITEMS = 6;
     private static final JobParameters TODAY = new JobParametersBuilder().addString("day", "2026-01-01").toJobParameters();
@@ -38,6 +40,8 @@ class BatchTest {
             Database db, Apps apps, ExecutorService threads, Chaos chaos, SimClock clock, Sql sql) throws Exception {
         Databases.createSchema(db, "org/springframework/batch/core/schema-postgresql.sql");
         sql.execute("CREATE TABLE copied (item INT8)");
+        // After a power loss, an open transaction keeps its locks until the keep-alive fails.
+        sql.execute("SET CLUSTER SETTING server.sql_tcp_keep_alive.interval = '1s'");
         var ledger = new Ledger(clock);
         var a = apps.start("a", own -> new Copier(own, "a", ledger));
         var b = apps.start("b", own -> new Copier(own, "b", ledger));

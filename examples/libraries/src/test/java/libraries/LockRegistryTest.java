@@ -29,6 +29,7 @@ import org.springframework.transaction.annotation.EnableTransactionManagement;
  * manipulate the group at a time". A lock that is never released "can be expired by the other application on the next locking
  * invocation". Source: the reference manual, "JDBC Lock Registry". This class also compiles with release 5.4.
  */
+@Nodes(1)
 class LockRegistryTest {
     @EnableTransactionManagement
     static class Transactions {}
@@ -59,7 +60,6 @@ class LockRegistryTest {
 
     /** https://github.com/spring-projects/spring-integration/issues/3567 */
     @BiplaneTest(seeds = 1)
-    @Nodes(1)
     void lock_retries_a_serialization_failure(Database db, Chaos chaos, Sql sql) {
         Lock lock = lock(db, DataSourceTransactionManager::new);
         chaos.failCommit("int_lock");
@@ -69,7 +69,6 @@ class LockRegistryTest {
 
     /** https://github.com/spring-projects/spring-integration/issues/3445 */
     @BiplaneTest(seeds = 1)
-    @Nodes(1)
     void unlock_retries_a_serialization_failure(Database db, Chaos chaos, Sql sql) {
         Lock lock = lock(db, JdbcTransactionManager::new);
         lock.lock();
@@ -80,7 +79,6 @@ class LockRegistryTest {
 
     /** The manual gives this exception one meaning: "the ownership of the lock is expired". */
     @BiplaneTest(seeds = 1)
-    @Nodes(1)
     @ExpectedToFail(value = "unlock retries a delete that has committed", throwing = ConcurrentModificationException.class)
     void unlock_reports_only_a_real_expiry(Database db, Chaos chaos) {
         Lock lock = lock(db, DataSourceTransactionManager::new);

@@ -3,6 +3,7 @@ package libraries;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.biplane.junit.BiplaneTest;
+import io.biplane.junit.Nodes;
 import io.biplane.junit.sim.*;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -25,6 +26,7 @@ import org.quartz.utils.DBConnectionManager;
  * re-executed by the remaining nodes".
  * Source: https://quartz-scheduler.org/documentation/quartz-2.3.0/configuration/ConfigJDBCJobStoreClustering.html
  */
+@Nodes(1)
 class QuartzTest {
     private static final int JOBS = 6;
 
