@@ -51,8 +51,8 @@ class PrioritiesTest {
         List<String> orders = all.subList(all.size() - seeds, all.size());
         Map<String, Integer> uniform = races(orders, 0);
         Map<String, Integer> byPriority = races(orders, 1);
-        byPriority.forEach((race, runs) -> System.out.println(
-                race + ": " + runs + " by priority, " + uniform.getOrDefault(race, 0) + " uniform"));
+        uniform.forEach((race, runs) -> System.out.println("uniform, " + race + ": " + runs));
+        byPriority.forEach((race, runs) -> System.out.println("priority, " + race + ": " + runs));
 
         assertThat(byPriority.keySet())
                 .filteredOn(race -> !uniform.containsKey(race))
