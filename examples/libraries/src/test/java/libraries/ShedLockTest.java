@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.biplane.junit.BiplaneTest;
+import io.biplane.junit.Nodes;
 import io.biplane.junit.sim.*;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +22,7 @@ import org.springframework.scheduling.support.TaskUtils;
  * "ShedLock makes sure that your scheduled tasks are executed at most once at the same time", and "the lock is released even
  * if the node dies". With {@code usingDbTime()}, it uses the database's clock. Source: https://github.com/lukas-krecan/ShedLock
  */
+@Nodes(1)
 class ShedLockTest {
     private static final Duration LOCK_AT_MOST_FOR = Duration.ofSeconds(10);
 
