@@ -40,11 +40,7 @@ final class CatchAlls extends MethodVisitor {
 
     @Override
     public void visitFrame(
-            int type,
-            int locals,
-            Object @Nullable [] local,
-            int depth,
-            Object @Nullable [] stack) {
+            int type, int locals, Object @Nullable [] local, int depth, Object @Nullable [] stack) {
         super.visitFrame(type, locals, local, depth, stack);
         if (isAtHandler) {
             super.visitInsn(Opcodes.DUP);
