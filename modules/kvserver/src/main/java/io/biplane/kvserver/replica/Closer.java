@@ -9,7 +9,7 @@ import io.biplane.kvserver.closed.ClosingRange;
 import io.biplane.kvserver.closed.WriteTracker;
 import io.biplane.kvserver.command.AppliedState;
 import io.biplane.kvserver.proposal.Proposals;
-import io.biplane.kvserver.spanconfig.SpanConfigs;
+import io.biplane.settings.zone.SpanConfig;
 import io.biplane.storage.engine.WriteBatch;
 
 import org.jspecify.annotations.NullMarked;
@@ -19,8 +19,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * The closed timestamp of one replica. A range starts closing timestamps when a request first needs
- * one. From then on its applied state holds one, so it continues under later leases and in both
- * halves of a split.
+ * one, or its zone sets {@code num_voters}. From then on its applied state holds one, so it
+ * continues under later leases and in both halves of a split.
  *
  * <p>A timestamp is closed only under a valid lease. Like a read, it therefore lies below the start
  * of the next lease. Only a global range closes above the clock; see {@link FutureTimes}.
@@ -58,6 +58,14 @@ final class Closer implements ClosingRange {
         return isStarting || !applied().closed().isZero();
     }
 
+    /**
+     * Whether its zone sets {@code num_voters}, as those of multi-region databases do. Followers
+     * must then serve without a leaseholder from the first read on.
+     */
+    private boolean expectsFollowerReads() {
+        return config().filter(config -> config.numVoters().isPresent()).isPresent();
+    }
+
     /** Makes the range close timestamps, unless it does. The lease must be valid. */
     void start(Requests.Host host) {
         if (!isClosing()) {
@@ -83,10 +91,15 @@ final class Closer implements ClosingRange {
 
     /** Whether the range's span configuration has {@code global_reads}. */
     boolean isGlobal() {
-        Optional<SpanConfigs> configs = context.node().views().spanConfigs().current();
-        return configs.isPresent()
-                && group.state().isPresent()
-                && configs.get().of(group.state().get().descriptor()).globalReads();
+        return config().filter(SpanConfig::globalReads).isPresent();
+    }
+
+    private Optional<SpanConfig> config() {
+        return context.node()
+                .views()
+                .spanConfigs()
+                .current()
+                .flatMap(configs -> group.state().map(state -> configs.of(state.descriptor())));
     }
 
     @Override
@@ -129,6 +142,8 @@ final class Closer implements ClosingRange {
         NodeViews views = context.node().views();
         if (isGlobal()) {
             mark(host);
+        } else if (!isClosing() && expectsFollowerReads()) {
+            start(host);
         } else if (FollowerReads.isEligible(batch, views.settings())
                 && (batch.hasBoundedStaleness()
                         || views.closedTimestampTarget().isAfter(batch.readAt()))) {
@@ -156,7 +171,7 @@ final class Closer implements ClosingRange {
 
     /** The closed timestamp for a command; zero while the range does not close timestamps. */
     Timestamp close() {
-        if (isClosing() && mayClose()) {
+        if ((isClosing() || expectsFollowerReads()) && mayClose()) {
             closeUpTo(leads() ? leadTarget() : context.node().views().closedTimestampTarget());
         }
         return isMarked() && !closedHere.isSynthetic() ? Timestamp.ZERO : closedHere;
