@@ -58,8 +58,17 @@ public sealed interface BatchReply {
     /** A locking read has its locks, but the key has a newer version: read again at {@code at}. */
     record WriteTooOld(Key key, Timestamp at) implements BatchReply {}
 
-    /** A conditional write met another value. */
-    record ConditionFailed(Key key, Optional<byte[]> actual) implements BatchReply {}
+    /**
+     * A conditional write met another value.
+     *
+     * @param futureAt the time of that value if it is synthetic, and otherwise zero
+     */
+    record ConditionFailed(Key key, Optional<byte[]> actual, Timestamp futureAt)
+            implements BatchReply {
+        public ConditionFailed(Key key, Optional<byte[]> actual) {
+            this(key, actual, Timestamp.ZERO);
+        }
+    }
 
     /** A validated read has been overwritten at {@code at}: the transaction must be run again. */
     record RefreshFailed(Key key, Timestamp at) implements BatchReply {

@@ -35,6 +35,7 @@ public final class ReplyCodec {
     private static final int WAITING = 16;
     private static final int LOCK_NOT_AVAILABLE = 17;
     private static final int WRITE_TOO_OLD = 18;
+    private static final int FUTURE_CONDITION_FAILED = 19;
 
     private static final int VALUE = 1;
     private static final int ROWS = 2;
@@ -74,8 +75,12 @@ public final class ReplyCodec {
                 out.u8(RANGE_KEY_MISMATCH)
                         .list(mismatch.known(), descriptor -> RangeCodec.write(out, descriptor));
             case BatchReply.ConditionFailed failed -> {
-                out.u8(CONDITION_FAILED).varKey(failed.key());
+                boolean isFuture = !failed.futureAt().isZero();
+                out.u8(isFuture ? FUTURE_CONDITION_FAILED : CONDITION_FAILED).varKey(failed.key());
                 writeValue(out, failed.actual());
+                if (isFuture) {
+                    out.timestamp(failed.futureAt());
+                }
             }
             case BatchReply.RefreshFailed failed ->
                 out.u8(REFRESH_FAILED).varKey(failed.key()).timestamp(failed.at());
@@ -175,6 +180,8 @@ public final class ReplyCodec {
                 new BatchReply.RangeKeyMismatch(
                         in.list(DESCRIPTOR_BYTES_MIN, () -> RangeCodec.readDescriptor(in)));
             case CONDITION_FAILED -> new BatchReply.ConditionFailed(in.varKey(), readValue(in));
+            case FUTURE_CONDITION_FAILED ->
+                new BatchReply.ConditionFailed(in.varKey(), readValue(in), in.timestamp());
             case REFRESH_FAILED -> new BatchReply.RefreshFailed(in.varKey(), in.timestamp());
             case DEADLINE_EXCEEDED -> new BatchReply.DeadlineExceeded(in.timestamp());
             case BEFORE_GC_THRESHOLD ->

@@ -50,6 +50,8 @@ public final class CommitWaits {
                     : Timestamp.ZERO;
         } else if (reply instanceof BatchReply.Uncertain uncertain) {
             return uncertain.at();
+        } else if (reply instanceof BatchReply.ConditionFailed failed) {
+            return failed.futureAt();
         }
         return reply instanceof BatchReply.RefreshFailed stale ? stale.at() : Timestamp.ZERO;
     }

@@ -108,7 +108,12 @@ final class Pass {
         Optional<byte[]> actual = newest(key);
         return Arrays.equals(actual.orElse(null), expected)
                 ? put(key, Optional.of(value))
-                : Optional.of(new BatchReply.ConditionFailed(key, actual));
+                : Optional.of(new BatchReply.ConditionFailed(
+                        key,
+                        actual,
+                        engine.newestTimestamp(key)
+                                .filter(Timestamp::isSynthetic)
+                                .orElse(Timestamp.ZERO)));
     }
 
     private Optional<BatchReply> done(KvResponse response) {

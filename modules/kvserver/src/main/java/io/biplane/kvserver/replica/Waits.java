@@ -221,7 +221,7 @@ final class Waits {
                 || !evaluation.blockedBy().isEmpty()
                 || (evaluation.reply() instanceof BatchReply.RefreshFailed stale
                         && stale.isUncommitted())
-                || (evaluation.reply() instanceof BatchReply.ConditionFailed(Key key, var _)
+                || (evaluation.reply() instanceof BatchReply.ConditionFailed(Key key, var _, var _)
                         && table.firstWrite(Span.of(key), _ -> true).isPresent());
     }
 

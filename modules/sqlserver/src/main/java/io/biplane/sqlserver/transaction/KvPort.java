@@ -331,7 +331,7 @@ public final class KvPort implements KvConnection {
                                 ? SqlState.UNSATISFIABLE_BOUNDED_STALENESS
                                 : SqlState.UNCATEGORIZED,
                         message);
-            case BatchReply.ConditionFailed(Key key, var _) ->
+            case BatchReply.ConditionFailed(Key key, var _, var _) ->
                 SqlError.restart("condition failed at " + key);
             case BatchReply.Ok _,
                     BatchReply.NotLeaseHolder _,
