@@ -2,6 +2,7 @@ package io.biplane.sql.ddl;
 
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.sql.catalog.CatalogKeys;
@@ -96,6 +97,20 @@ public final class CatalogStore {
                 guard(transaction, table);
             }
         }
+    }
+
+    /** Whether those that are regional by row have not changed, and so have no new region. */
+    public Promise<Boolean> knowsPartitions(
+            KvTransaction transaction, List<TableDescriptor> tables) {
+        return Async.fold(
+                tables.stream()
+                        .filter(table -> table.regionOrdinal().isPresent())
+                        .toList(),
+                true,
+                (isKnown, table) -> isKnown
+                        ? transaction.isCurrent(
+                                CatalogKeys.descriptor(tenantPrefix, table.id()), table.version())
+                        : Promise.ready(false));
     }
 
     /** Tells a transaction that it reads tables as they are described. */
@@ -343,6 +358,25 @@ public final class CatalogStore {
             }
             return !ids.isEmpty();
         });
+    }
+
+    /**
+     * Removes the markers that a change without a commit has left. Their descriptors are written
+     * again as they are, so that another change which relies on such a marker cannot commit.
+     */
+    public Promise<Unit> makeLeasable(KvTransaction transaction, List<QualifiedName> names) {
+        return tableIds(transaction, names)
+                .flatMap(ids -> Async.each(ids, id -> {
+                    Key descriptor = CatalogKeys.descriptor(tenantPrefix, id);
+                    return transaction
+                            .get(List.of(CatalogKeys.unleasable(tenantPrefix, id), descriptor))
+                            .then(values -> {
+                                if (values.stream().allMatch(Optional::isPresent)) {
+                                    unmark(transaction, id);
+                                    transaction.put(descriptor, values.getLast().orElseThrow());
+                                }
+                            });
+                }));
     }
 
     private static byte[] bytes(long number) {

@@ -81,7 +81,8 @@ final class Localities {
                                                                         .orElseThrow())
                                                                 .name(),
                                                         0))
-                                                .filter(_ -> row.isNamed()),
+                                                .filter(name -> row.isNamed()
+                                                        || !name.text().equals(RowRegions.COLUMN)),
                                         0);
                         }));
     }

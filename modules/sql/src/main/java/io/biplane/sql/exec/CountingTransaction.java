@@ -92,6 +92,16 @@ public final class CountingTransaction implements KvTransaction {
     }
 
     @Override
+    public Promise<Boolean> isCurrent(Key key, long version) {
+        return cancellation.orCancelled(inner.isCurrent(key, version));
+    }
+
+    @Override
+    public Promise<Unit> awaitReads() {
+        return cancellation.orCancelled(inner.awaitReads());
+    }
+
+    @Override
     public Promise<Unit> lockWrites() {
         return cancellation
                 .orCancelled(inner.lockWrites())

@@ -173,6 +173,16 @@ public interface KvTransaction {
      */
     default void readsBy(Key key, long version) {}
 
+    /** Whether the descriptor at {@code key} still has that version. A lease spares the read. */
+    default Promise<Boolean> isCurrent(Key key, long version) {
+        return Promise.ready(true);
+    }
+
+    /** Completes once no row that it has read lies in the future. */
+    default Promise<Unit> awaitReads() {
+        return Promise.done();
+    }
+
     /**
      * The time at which this transaction commits, which does not move from now on: a read or a push
      * that would have to move it fails with 40001.

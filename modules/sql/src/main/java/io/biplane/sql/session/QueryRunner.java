@@ -43,6 +43,8 @@ import io.biplane.sql.privilege.SystemPrivilege;
 import io.biplane.sql.scalar.EvalContext;
 import io.biplane.sql.scalar.SessionNeed;
 import io.biplane.sql.types.TimestampText;
+import io.biplane.sql.types.enums.EnumType;
+import io.biplane.sql.types.enums.EnumValue;
 import io.biplane.sql.variable.SessionVariables;
 
 import java.util.ArrayList;
@@ -176,6 +178,8 @@ final class QueryRunner {
                     .flatMap(outcome -> plan.isWrite()
                             ? kv.lockWrites().map(_ -> outcome)
                             : Promise.ready(outcome))
+                    .flatMap(outcome -> checkPartitions(plan, kv, run.work()).map(_ -> outcome))
+                    .recover(SqlError.class, error -> confirmed(error, plan, kv, run.work()))
                     .map(outcome -> {
                         if (compiled.skipsLocked()) {
                             start.forgetReads();
@@ -186,6 +190,51 @@ final class QueryRunner {
             result.onComplete(outcome -> start.release());
             return result;
         });
+    }
+
+    /** Fails with 40001 if the plan may have missed the rows of a region that has been added. */
+    private Promise<?> checkPartitions(PhysicalPlan plan, KvTransaction kv, WorkCounters work) {
+        if (!plan.hasPartitions() || transaction.changedCatalog().isPresent()) {
+            return Promise.done();
+        }
+        return server.catalogStore().knowsPartitions(kv, plan.tables()).flatMap(isKnown -> {
+            if (isKnown) {
+                return Promise.done();
+            }
+            server.catalogCache().invalidate();
+            return plans.catalog(work)
+                    .then(catalog -> {
+                        if (plan.tables().stream().anyMatch(table -> lacksRegion(table, catalog))) {
+                            throw TransactionScope.restart(TransactionScope.SCHEMA_CHANGED)
+                                    .toException();
+                        }
+                    })
+                    .unit();
+        });
+    }
+
+    private static boolean lacksRegion(TableDescriptor table, CatalogSnapshot catalog) {
+        return table.regionOrdinal().stream()
+                .boxed()
+                .flatMap(ordinal -> EnumType.within(table.column(ordinal).type().kind()).stream())
+                .map(known -> known.values().stream().map(EnumValue::label).toList())
+                .anyMatch(known -> catalog.regions(table.databaseId())
+                        .filter(config -> !known.containsAll(config.regions()))
+                        .isPresent());
+    }
+
+    /**
+     * Fails with a statement's error. One that rows have caused is an answer about them, which no
+     * commit follows. So it waits here for rows of the future, and needs all regions.
+     */
+    private <T> Promise<T> confirmed(
+            SqlError error, PhysicalPlan plan, KvTransaction kv, WorkCounters work) {
+        boolean isAboutRows = error.code().startsWith("22") || error.code().startsWith("23");
+        return isAboutRows
+                ? checkPartitions(plan, kv, work)
+                        .flatMap(_ -> kv.awaitReads())
+                        .flatMap(_ -> Promise.failed(error))
+                : Promise.failed(error);
     }
 
     private Promise<StatementResult> retryFrom(
@@ -407,7 +456,8 @@ final class QueryRunner {
         if (plan.tables().size() > 1) {
             server.catalogStore().readBy(kv, plan.tables());
         }
-        Promise<PlanExecutor.Outcome> running = execute(run, compiled, Optional.empty(), kv, true);
+        Promise<PlanExecutor.Outcome> running = execute(run, compiled, Optional.empty(), kv, true)
+                .recover(SqlError.class, error -> confirmed(error, plan, kv, run.work()));
         Promise<StatementResult> result =
                 running.flatMap(outcome -> commit(kv, compiled).map(committed -> {
                     if (committed instanceof CommitResult.Committed) {

@@ -40,6 +40,7 @@ import io.biplane.sql.scalar.Evaluators;
 import io.biplane.sql.types.TimestampText;
 import io.biplane.sql.variable.SessionVariables;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,6 +68,9 @@ final class SchemaRunner {
     /** Present while a CREATE TABLE AS runs. */
     private Optional<CopiedRows> copied = Optional.empty();
 
+    /** The tables that changes of regions have marked, until their transaction ends. */
+    private final List<QualifiedName> marked = new ArrayList<>();
+
     SchemaRunner(
             TenantSql server,
             SessionPorts ports,
@@ -90,7 +94,7 @@ final class SchemaRunner {
         return new SchemaStatements(server.catalogStore(), transaction.madeTables());
     }
 
-    private SchemaSession session() {
+    private SchemaSession session(Statement.Schema statement) {
         return new SchemaSession(
                 variables.textSettings(),
                 new IntegerTypes(
@@ -102,7 +106,12 @@ final class SchemaRunner {
                 variables.isOn("sql_safe_updates"),
                 transaction.open().isEmpty(),
                 () -> bounds.cancellation().orCancelled(controlPlane.awaitLeases()),
-                this::endLeasesOn,
+                names -> {
+                    if (statement instanceof ObjectStatement.AlterRegions) {
+                        marked.addAll(names);
+                    }
+                    return endLeasesOn(names);
+                },
                 controlPlane.droppedData(),
                 regions(),
                 copied);
@@ -170,12 +179,12 @@ final class SchemaRunner {
     private Promise<StatementResult> change(
             Statement.Schema statement, Optional<TransactionScope.Open> open, WorkCounters work) {
         if (open.isEmpty()) {
-            return retried(number -> {
+            return unmarkAfter(retried(number -> {
                 if (number > 0) {
                     work.addRetry();
                 }
                 return attempt(statement, number, work);
-            });
+            }));
         }
         KvTransaction kv = new CountingTransaction(
                 transaction.nextStatement(variables), bounds.resources(work));
@@ -221,7 +230,7 @@ final class SchemaRunner {
             SchemaStatements statements, Statement.Schema statement, KvTransaction kv) {
         if (!(statement instanceof TableChange change)) {
             return statements
-                    .change(statement, kv, session())
+                    .change(statement, kv, session(statement))
                     .map(tag -> new Buffered(tag, new TableChanges.Done(true)));
         }
         Optional<SchemaJobs> jobs =
@@ -232,7 +241,7 @@ final class SchemaRunner {
                 .flatMap(catalog -> new TableChanges(
                                 server.catalogStore(),
                                 kv,
-                                session(),
+                                session(statement),
                                 catalog,
                                 jobs,
                                 transaction.madeTables())
@@ -256,6 +265,11 @@ final class SchemaRunner {
                 return waitBehind(blocked).andThen(() -> attempt(statement, number, work));
             }
             Promise<Unit> published = commit(kv)
+                    .then(_ -> {
+                        if (statement instanceof ObjectStatement.AlterRegions) {
+                            marked.clear();
+                        }
+                    })
                     .andThen(() -> buffered.outcome() instanceof TableChanges.Pending pending
                             ? complete(pending)
                             : controlPlane.tellOfTables(isReplacing(statement, buffered)))
@@ -351,6 +365,31 @@ final class SchemaRunner {
         return bounds.cancellation()
                 .orCancelled(retried(number -> markUnleasable(names, number))
                         .flatMap(any -> any ? controlPlane.awaitLeases() : Promise.done()));
+    }
+
+    /**
+     * Follows the end of a transaction. If its change of regions has not committed, every statement
+     * on those tables would go on reading their descriptors, perhaps in another region.
+     */
+    <T> Promise<T> unmarkAfter(Promise<T> end) {
+        return end.recover(SqlError.class, error -> unmark().flatMap(_ -> Promise.<T>failed(error)))
+                .flatMap(result -> unmark().map(_ -> result));
+    }
+
+    /** Never fails: a marker that stays costs only time. */
+    private Promise<Unit> unmark() {
+        if (marked.isEmpty()) {
+            return Promise.done();
+        }
+        List<QualifiedName> names = marked.stream().distinct().toList();
+        marked.clear();
+        return bounds.cancellation()
+                .orCancelled(retried(number -> {
+                    KvTransaction kv = connection.begin(TxnOptions.implicit(false, number));
+                    return commitAfter(server.catalogStore().makeLeasable(kv, names), kv);
+                }))
+                .unit()
+                .recover(SqlError.class, _ -> Promise.done());
     }
 
     private Promise<Boolean> markUnleasable(List<QualifiedName> names, int number) {

@@ -431,17 +431,17 @@ final class StatementRunner {
             return StatementResult.done("COMMIT", work);
         });
         return hasChangedCatalog
-                ? bounds.awaitChange(
+                ? schema.unmarkAfter(bounds.awaitChange(
                         SchemaRunner.SCHEMA_CHANGE,
                         committed.flatMap(
-                                done -> controlPlane.tellOfTables(hasReplaced).map(told -> done)))
+                                done -> controlPlane.tellOfTables(hasReplaced).map(told -> done))))
                 : transaction.await(kv, committed, bounds.cancellation());
     }
 
     Promise<StatementResult> rollback(WorkCounters work) {
         String tag = transaction.isCommitted() ? "COMMIT" : "ROLLBACK";
         transaction.rollback();
-        return Promise.ready(StatementResult.done(tag, work));
+        return schema.unmarkAfter(Promise.ready(StatementResult.done(tag, work)));
     }
 
     /** Parameter types and columns of a statement that was just parsed. */

@@ -675,6 +675,16 @@ final class OptimisticTransaction implements KvTransaction {
         readBy.putIfAbsent(key, version);
     }
 
+    @Override
+    public Promise<Boolean> isCurrent(Key key, long version) {
+        return check(new TreeMap<>(Map.of(key, version)), leasedVersions()).map(Optional::isEmpty);
+    }
+
+    @Override
+    public Promise<Unit> awaitReads() {
+        return port.commitWait(readUpTo.max(snapshot.readAt()));
+    }
+
     private SortedMap<Key, Long> leasedVersions() {
         return port.setup()
                 .leases()
@@ -882,7 +892,8 @@ final class OptimisticTransaction implements KvTransaction {
                 new CommitResult.Conflict(KvPort.retryError("RETRY_SERIALIZABLE"));
             case BatchReply.DeadlineExceeded _ ->
                 new CommitResult.Conflict(KvPort.retryError("RETRY_COMMIT_DEADLINE_EXCEEDED"));
-            case BatchReply.ConditionFailed(Key key, var _) -> new CommitResult.KeyExists(key);
+            case BatchReply.ConditionFailed(Key key, var _, var _) ->
+                new CommitResult.KeyExists(key);
             case BatchReply.TxnAborted aborted ->
                 new CommitResult.Conflict(KvPort.abortedError(aborted));
             // The compiler makes errorOf handle a new kind.
