@@ -280,6 +280,7 @@ class BackupStatementsTest extends BackupCluster {
                 "GRANT admin TO ann",
                 TRUST_ALL,
                 "ALTER RANGE default CONFIGURE ZONE USING gc.ttlseconds = 900",
+                "ALTER DATABASE system CONFIGURE ZONE USING gc.ttlseconds = 850",
                 "ALTER DATABASE shop CONFIGURE ZONE USING gc.ttlseconds = 800",
                 "ALTER TABLE shop.t CONFIGURE ZONE USING gc.ttlseconds = 700",
                 "SET CLUSTER SETTING " + DISTSQL + " = 'off'");
@@ -292,6 +293,7 @@ class BackupStatementsTest extends BackupCluster {
                 "SELECT * FROM shop.t",
                 "SHOW USERS",
                 "SHOW ALL ZONE CONFIGURATIONS",
+                "SHOW ZONE CONFIGURATION FROM DATABASE system",
                 "SHOW ALL CLUSTER SETTINGS")) {
             assertThat(test.rows(virtualCluster, query))
                     .as(query)

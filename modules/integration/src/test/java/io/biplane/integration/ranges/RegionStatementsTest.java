@@ -4,10 +4,12 @@ import static io.biplane.integration.fixture.UserSessions.answer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.base.random.Latency;
 import io.biplane.integration.fixture.Regions;
 import io.biplane.integration.fixture.TestClient;
 import io.biplane.integration.fixture.TestCluster;
 import io.biplane.integration.fixture.UserSessions;
+import io.biplane.sql.error.SqlError;
 import io.biplane.testbed.cluster.ClusterConfig;
 import io.biplane.testbed.cluster.VirtualClusterConfig;
 import io.biplane.testbed.cluster.ZoneConformance;
@@ -15,6 +17,7 @@ import io.biplane.testbed.cluster.ZoneConformance;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+import java.util.List;
 import java.util.TreeSet;
 
 /**
@@ -221,5 +224,126 @@ class RegionStatementsTest {
         assertThat(root(add)).startsWith("55000");
         sessions.test.runUntil(() -> !builder.replies.isEmpty(), 60);
         sessions.root(add);
+    }
+
+    private TestClient clientOn(String name, String node) {
+        TestClient client = sessions.test.client(name);
+        client.connect(node, "main");
+        return client;
+    }
+
+    @Test
+    void when_aRegionHasItsFirstRow_then_noTransactionOrForeignKeyMissesIt() {
+        up(3);
+        sessions.root(
+                "ALTER DATABASE defaultdb PRIMARY REGION a",
+                "CREATE TABLE t (k INT8 PRIMARY KEY) LOCALITY REGIONAL BY ROW",
+                "CREATE TABLE child (k INT8 REFERENCES t)",
+                "ALTER DATABASE system CONFIGURE ZONE USING constraints = '[]', lease_preferences = '[[+region=a]]'");
+        sessions.test.runFor(3);
+        assertThat(placement("t")).contains("region=a");
+        TestClient late = clientOn("late", "n2");
+        String count = "SELECT count(*) FROM t WHERE k = 1";
+
+        UserSessions.run(late, count, "BEGIN READ ONLY");
+        assertThat(whileN2LacksRegion("b", 1, late, count)).startsWith("40001");
+        UserSessions.run(late, "ROLLBACK", count);
+        assertThat(whileN2LacksRegion("c", 2, late, "INSERT INTO child VALUES (2)"))
+                .isEqualTo("[]");
+    }
+
+    /**
+     * The answer to a statement that n2 plans after a region's first row, before it hears of it.
+     */
+    private String whileN2LacksRegion(String region, int key, TestClient late, String sql) {
+        TestCluster test = sessions.test;
+        TestClient admin = clientOn("admin-" + region, "n1");
+        TestClient writer = clientOn("writer-" + region, "n1");
+        var stored = test.cluster.storedTables();
+        test.sim.network().delay(List.of("n1"), List.of("n2"), 100_000_000);
+        admin.send("ALTER DATABASE defaultdb ADD REGION " + region);
+        test.runUntil(
+                () -> stored.catalogOf(stored.tenantOf("main").orElseThrow()).databases().stream()
+                        .flatMap(database -> database.regions().stream())
+                        .anyMatch(config -> config.has(region)),
+                30);
+        test.sim.network().hold(List.of("n1", "n3"), List.of("n2"));
+        test.runFor(0.05);
+        UserSessions.run(
+                writer, "INSERT INTO t (k, crdb_region) VALUES (" + key + ", '" + region + "')");
+        int replies = late.replies.size();
+        late.send(sql);
+        test.runFor(0.05);
+        test.sim.network().heal();
+        test.runUntil(() -> late.replies.size() > replies && !admin.replies.isEmpty(), 30);
+        var result = late.replies.getLast().result();
+        return result.error().map(SqlError::code).orElse(result.rows().toString());
+    }
+
+    @Test
+    void when_aChangeOfRegionsIsRolledBack_then_tablesAreLeasedAgain() {
+        up(3);
+        sessions.root(
+                CREATE,
+                "CREATE TABLE d.t (k INT8 PRIMARY KEY) LOCALITY REGIONAL BY ROW",
+                "SET autocommit_before_ddl = off");
+        sessions.test.runFor(5);
+        long before = readNanos();
+
+        sessions.root("BEGIN", "ALTER DATABASE d DROP REGION c", "ROLLBACK");
+        sessions.test.runFor(3);
+
+        assertThat(readNanos()).isLessThan(before + 50_000_000);
+    }
+
+    /** What a repeated read takes in all regions together, if these are far apart. */
+    private long readNanos() {
+        String read = "SELECT k FROM d.t WHERE k = 1 AND crdb_region = 'a'";
+        long total = 0;
+        for (String node : List.of("n1", "n2", "n3")) {
+            TestClient client = clientOn("at-" + sessions.test.sim.nowNanos(), node);
+            UserSessions.run(client, read);
+            sessions.test.sim.network().betweenRegions(Latency.fixed(30_000_000));
+            long start = sessions.test.sim.nowNanos();
+            UserSessions.run(client, read);
+            total += sessions.test.sim.nowNanos() - start;
+            sessions.test.sim.network().betweenRegions(Latency.fixed(1_000_000));
+        }
+        return total;
+    }
+
+    @Test
+    void when_theHomeRegionIsLostBeforeAnyStaleRead_then_othersServeThem() {
+        up(9);
+        sessions.root(
+                CREATE,
+                "CREATE TABLE d.t (k INT8 PRIMARY KEY, v STRING)",
+                "INSERT INTO d.t VALUES (1, 'kept')");
+        sessions.test.runFor(3);
+        assertThat(placement("d.t")).contains("region=b 3+2");
+        sessions.test.runFor(5);
+        List.of("n2", "n5", "n8")
+                .forEach(node -> sessions.test.cluster.node(node).kill());
+        sessions.test.runFor(10);
+
+        TestClient reader = clientOn("reader", "n1");
+        UserSessions.run(reader, "SET statement_timeout = '10s'");
+        for (String time : List.of("with_max_staleness('1m', true)", "'-16s'")) {
+            assertThat(answer(
+                            reader, "SELECT v FROM d.t AS OF SYSTEM TIME " + time + " WHERE k = 1"))
+                    .contains("kept");
+        }
+    }
+
+    @Test
+    void when_theRegionColumnIsRenamed_then_theLocalityNamesIt() {
+        up(3);
+        sessions.root(
+                CREATE,
+                "CREATE TABLE d.t (k INT8 PRIMARY KEY) LOCALITY REGIONAL BY ROW",
+                "ALTER TABLE d.t RENAME COLUMN crdb_region TO home");
+
+        assertThat(root("SELECT create_statement FROM [SHOW CREATE TABLE d.t]"))
+                .contains("REGIONAL BY ROW AS home");
     }
 }

@@ -159,6 +159,24 @@ class GlobalRangesTest {
         await(write);
     }
 
+    @Test
+    void when_aFutureRowFailsAStatement_then_laterReadsSeeThatRow() {
+        List<Done> insert = start("n1", "INSERT INTO g VALUES (10, 7)");
+        test.runFor(0.1);
+        String duplicate = run("n1", "INSERT INTO g VALUES (10, 1)").text();
+        String inserted = run("n1", "SELECT v FROM g WHERE k = 10").text();
+        await(insert);
+        List<Done> update = start("n1", "UPDATE g SET v = 7 WHERE k = 5");
+        test.runFor(0.1);
+        String division = run("n1", "UPDATE g SET v = 1 // (v - 7) WHERE k = 5").text();
+        String updated = run("n1", "SELECT v FROM g WHERE k = 5").text();
+        await(update);
+
+        assertThat(duplicate).contains("23505");
+        assertThat(division).contains("22012");
+        assertThat(List.of(inserted, updated)).containsOnly("[[7]]");
+    }
+
     /** The parent's range is not global, but the child's commit has read it in the future. */
     @Test
     void when_aGlobalChildIsCommittedInTheFuture_then_itsParentCannotBeDeleted() {
