@@ -677,7 +677,9 @@ final class OptimisticTransaction implements KvTransaction {
 
     @Override
     public Promise<Boolean> isCurrent(Key key, long version) {
-        return check(new TreeMap<>(Map.of(key, version)), leasedVersions()).map(Optional::isEmpty);
+        TreeMap<Key, Long> wanted = new TreeMap<>();
+        wanted.put(key, version);
+        return check(wanted, leasedVersions()).map(Optional::isEmpty);
     }
 
     @Override
