@@ -56,7 +56,13 @@ class PrioritiesTest {
 
         assertThat(byPriority.keySet())
                 .filteredOn(race -> !uniform.containsKey(race))
-                .hasSizeGreaterThan(3);
+                .isNotEmpty();
+        // Either thread may get far ahead, but only by priority.
+        assertThat(orders).anyMatch(order -> order.startsWith("aaaa"));
+        assertThat(orders).anyMatch(order -> order.startsWith("bbbb"));
+        for (int run = 0; run < seeds; run += 2) {
+            assertThat(orders.get(run)).doesNotContain("aaaa", "bbbb");
+        }
     }
 
     @Test
