@@ -33,6 +33,7 @@ public final class KvWire {
     private static final int HAS_RANGE = 1;
 
     private static final int IS_GLOBAL = 2;
+    private static final int HAS_OBSERVED = 4;
 
     private KvWire() {}
 
@@ -59,9 +60,13 @@ public final class KvWire {
         out.varint(answer.requestId());
         ReplyCodec.write(out, answer.reply());
         out.u8((answer.fresher().isPresent() ? HAS_RANGE : 0)
-                | (answer.isGlobal() ? IS_GLOBAL : 0));
+                | (answer.isGlobal() ? IS_GLOBAL : 0)
+                | (answer.observed().isEmpty() ? 0 : HAS_OBSERVED));
         answer.fresher().ifPresent(range -> RangeCodec.write(out, range));
         ReplyCodec.writeNode(out, answer.leaseholder());
+        if (!answer.observed().isEmpty()) {
+            BatchCodec.writeObserved(out, answer.observed());
+        }
     }
 
     private static BatchAnswer readAnswer(WireReader in) {
@@ -76,6 +81,6 @@ public final class KvWire {
                         : Optional.empty(),
                 ReplyCodec.readNode(in),
                 (flags & IS_GLOBAL) != 0,
-                List.of());
+                (flags & HAS_OBSERVED) != 0 ? BatchCodec.readObserved(in) : List.of());
     }
 }
