@@ -12,8 +12,8 @@ import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.TimelineStep;
 
 /**
- * An estimate of what a run costs a warm JVM. The constants are fitted to nine bundled scenarios
- * and three drills at full size, on one core of a cloud server.
+ * An estimate of what a run costs a warm JVM. The constants are fitted to the bundled scenarios and
+ * three drills at full size, on one core of a cloud server.
  *
  * @param idleSeconds CPU time for set-up, heartbeats and reports
  * @param loadSeconds CPU time for the clients' operations
@@ -27,7 +27,7 @@ public record RunCost(
         double dataSeconds,
         double valueBytes,
         double otherBytes) {
-    private static final double NODE_SET_UP_SECONDS = 0.3;
+    private static final double NODE_SET_UP_SECONDS = 0.15;
 
     /** CPU seconds per virtual second: of a SQL server, a pair of nodes, and a table's replica. */
     private static final double SERVER_SHARE = 200e-6;
@@ -38,7 +38,7 @@ public record RunCost(
     /** Set-up, healing and final reads, in virtual seconds. */
     private static final double EXTRA_SECONDS = 15;
 
-    private static final double STATEMENT_SECONDS = 400e-6;
+    private static final double STATEMENT_SECONDS = 320e-6;
     private static final double REAL_BYTE_SECONDS = 10e-9;
 
     /** For one preloaded row that is stored, and for one that is read, sent or written. */
