@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.biplane</groupId>
   <artifactId>biplane-parent</artifactId>
-  <version>0.3.0-SNAPSHOT</version>
+  <version>0.4.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Biplane</name>
   <description>Deterministic simulator of a virtualized, distributed SQL cluster</description>

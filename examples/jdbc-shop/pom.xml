@@ -13,7 +13,7 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>io.biplane</groupId><artifactId>biplane-junit</artifactId><version>0.3.0-SNAPSHOT</version><scope>test</scope></dependency>
+    <dependency><groupId>io.biplane</groupId><artifactId>biplane-junit</artifactId><version>0.4.0-SNAPSHOT</version><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>5.14.5</version><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.6.10</version><scope>test</scope></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>42.7.15</version></dependency>
@@ -29,7 +29,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version>
         <configuration>
-          <argLine>-javaagent:${settings.localRepository}/io/biplane/biplane-jdbc/0.3.0-SNAPSHOT/biplane-jdbc-0.3.0-SNAPSHOT.jar ${jvm.options}</argLine>
+          <argLine>-javaagent:${settings.localRepository}/io/biplane/biplane-jdbc/0.4.0-SNAPSHOT/biplane-jdbc-0.4.0-SNAPSHOT.jar ${jvm.options}</argLine>
         </configuration>
       </plugin>
     </plugins>

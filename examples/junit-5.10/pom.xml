@@ -13,7 +13,7 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>io.biplane</groupId><artifactId>biplane-junit</artifactId><version>0.3.0-SNAPSHOT</version><scope>test</scope></dependency>
+    <dependency><groupId>io.biplane</groupId><artifactId>biplane-junit</artifactId><version>0.4.0-SNAPSHOT</version><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>5.10.5</version><scope>test</scope></dependency>
   </dependencies>
 

@@ -12,7 +12,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <dependency><groupId>io.biplane</groupId><artifactId>biplane-bom</artifactId><version>0.3.0-SNAPSHOT</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.biplane</groupId><artifactId>biplane-bom</artifactId><version>0.4.0-SNAPSHOT</version><type>pom</type><scope>import</scope></dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -13,7 +13,7 @@
 
   <properties>
     <java.version>25</java.version>
-    <biplane.version>0.3.0-SNAPSHOT</biplane.version>
+    <biplane.version>0.4.0-SNAPSHOT</biplane.version>
     <!-- Without the second compiler the first seeds take half the time. -->
     <jvm.options>--sun-misc-unsafe-memory-access=allow -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</jvm.options>
   </properties>

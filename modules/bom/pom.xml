@@ -4,7 +4,7 @@
   <!-- No parent: who imports this would get the versions of all its libraries too, JUnit's among them. -->
   <groupId>io.biplane</groupId>
   <artifactId>biplane-bom</artifactId>
-  <version>0.3.0-SNAPSHOT</version>
+  <version>0.4.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Biplane :: bom</name>
   <description>The artifacts that are published, with their version, to be imported by builds that use some</description>

@@ -2,7 +2,7 @@
 ARG JAVA=eclipse-temurin:25-jre
 
 FROM ${JAVA} AS unpacked
-ARG VERSION=0.3.0-SNAPSHOT
+ARG VERSION=0.4.0-SNAPSHOT
 ADD target/biplane-${VERSION}.tar.gz /opt/
 RUN mv /opt/biplane-${VERSION} /opt/biplane
 

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.biplane</groupId>
     <artifactId>biplane-parent</artifactId>
-    <version>0.3.0-SNAPSHOT</version>
+    <version>0.4.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>biplane-testbed</artifactId>

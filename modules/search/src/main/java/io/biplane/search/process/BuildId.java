@@ -34,7 +34,7 @@ public final class BuildId {
 
     private BuildId() {}
 
-    /** Version as Maven has it: {@code 0.3.0-SNAPSHOT}. */
+    /** Version as Maven has it: {@code 0.4.0-SNAPSHOT}. */
     public static String version() {
         Properties properties = new Properties();
         try (InputStream in = BuildId.class.getResourceAsStream("build.properties")) {
@@ -48,9 +48,9 @@ public final class BuildId {
     }
 
     /**
-     * Version and hash of this process: {@code 0.3.0-SNAPSHOT+3fa9c1d2}; {@code +dev} when it does
+     * Version and hash of this process: {@code 0.4.0-SNAPSHOT+3fa9c1d2}; {@code +dev} when it does
      * not run from jars. Classes of the user's that scenario files may name add a hash of their
-     * own: {@code 0.3.0-SNAPSHOT+3fa9c1d2.77e0b1c4}. The jars are read once, when it is first
+     * own: {@code 0.4.0-SNAPSHOT+3fa9c1d2.77e0b1c4}. The jars are read once, when it is first
      * asked.
      */
     public static String running() {
