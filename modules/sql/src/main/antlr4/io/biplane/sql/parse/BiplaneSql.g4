@@ -555,7 +555,7 @@ sessionSetting
     : SET SESSION CHARACTERISTICS AS TRANSACTION transactionMode (COMMA? transactionMode)*
     | SET TRANSACTION transactionMode (COMMA? transactionMode)*
     | SET (SESSION | LOCAL)? variable (EQ | TO) settingValue (COMMA settingValue)*
-    | SET (SESSION | LOCAL)? TIME ZONE (LOCAL | settingValue)
+    | SET (SESSION | LOCAL)? TIME ZONE (LOCAL | INTERVAL string intervalFields? | settingValue)
     | SET (SESSION | LOCAL)? NAMES settingValue
     | RESET SESSION? variable
     | RESET ALL

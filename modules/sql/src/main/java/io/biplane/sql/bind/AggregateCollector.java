@@ -5,7 +5,6 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.Unsupported;
 import io.biplane.sql.relation.Rel;
-import io.biplane.sql.relation.Rels;
 import io.biplane.sql.scalar.Aggregate;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.Scalars;
@@ -14,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /**
  * The aggregates of one query level, each once, in order of appearance. State: the list, and
@@ -59,7 +57,7 @@ final class AggregateCollector {
                     .at(position)
                     .toException();
         }
-        return sets.add(call, position);
+        return sets.add(call);
     }
 
     SetCalls sets() {
@@ -190,50 +188,5 @@ final class AggregateCollector {
             aggregates.add(aggregate);
         }
         return new Scalar.AggregateResult(index, aggregate.type());
-    }
-
-    /**
-     * The set function that a select list calls, which gives a row for each of its results. State:
-     * the call, which may stand there several times.
-     */
-    static final class SetCalls {
-        private Optional<Rel.SetCall> call = Optional.empty();
-
-        /** A result of {@code added}; 0A000 if another one is called, too. */
-        Scalar add(Rel.SetCall added, int position) {
-            if (call.isPresent() && !call.get().equals(added)) {
-                throw Unsupported.SEVERAL_SETS.at(position).toException();
-            }
-            call = Optional.of(added);
-            return new Scalar.SetResult(0, added.function().columns().get(0));
-        }
-
-        /**
-         * {@code rel} with the results of windows and then these behind its columns, and
-         * {@code columns} over it.
-         *
-         * @param grouped how arguments look above an aggregation
-         */
-        Rel extract(Rel rel, List<Scalar> columns, UnaryOperator<Scalar> grouped) {
-            if (call.isEmpty()) {
-                return WindowBinder.extract(rel, columns);
-            }
-            List<Scalar> all = new ArrayList<>(columns);
-            call.get().arguments().stream().map(grouped).forEach(all::add);
-            Rel windowed = WindowBinder.extract(rel, all);
-            int width = Rels.types(windowed).size();
-            for (int i = 0; i < columns.size(); i++) {
-                columns.set(i, replaced(all.get(i), width));
-            }
-            Rel.SetCall over = new Rel.SetCall(
-                    call.get().function(), List.copyOf(all.subList(columns.size(), all.size())));
-            return new Rel.ProjectSet(windowed, over, false);
-        }
-
-        private static Scalar replaced(Scalar scalar, int width) {
-            return scalar instanceof Scalar.SetResult result
-                    ? new Scalar.Column(width, result.type(), "set")
-                    : Scalars.mapChildren(scalar, child -> replaced(child, width));
-        }
     }
 }

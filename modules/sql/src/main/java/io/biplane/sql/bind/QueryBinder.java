@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Binds one query: WITH, then for a SELECT block FROM, WHERE, GROUP BY, HAVING, select list and
@@ -178,6 +179,9 @@ final class QueryBinder {
         UnaryOperator<Scalar> grouped = scalar -> scalar;
         if (!keys.isEmpty() || !aggregates.aggregates().isEmpty() || having.isPresent()) {
             locking.forbidWith(keys.isEmpty() ? "aggregate functions" : "GROUP BY clause");
+            Stream.of(columns, having.stream().toList(), aggregates.sets().arguments())
+                    .flatMap(List::stream)
+                    .forEach(scalar -> addDetermined(scalar, source.scope(), keys));
             Grouping grouping = new Grouping(keys, aggregates);
             grouped = grouping::rewrite;
             columns.replaceAll(grouping::rewrite);
@@ -339,6 +343,20 @@ final class QueryBinder {
             }
         }
         return keys;
+    }
+
+    /**
+     * A column has one value per group if its table's primary key is among the {@code keys}, so it
+     * becomes a key too. Source: PostgreSQL 15 manual, SELECT, "GROUP BY Clause".
+     */
+    private static void addDetermined(Scalar scalar, Scope scope, List<Scalar> keys) {
+        if (keys.contains(scalar)) {
+            return;
+        }
+        if (scalar instanceof Scalar.Column column && scope.isDetermined(column, keys)) {
+            keys.add(column);
+        }
+        Scalars.children(scalar).forEach(child -> addDetermined(child, scope, keys));
     }
 
     /** The item of the select list with this alias; 42702 if several differ. */

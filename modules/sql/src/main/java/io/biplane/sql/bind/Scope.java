@@ -1,6 +1,7 @@
 package io.biplane.sql.bind;
 
 import io.biplane.sql.ast.Expr;
+import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.catalog.ColumnDescriptor;
@@ -29,6 +30,8 @@ final class Scope {
      * @param path the database and schema of its table; empty if {@code table} is an alias
      * @param isHidden not part of {@code *}
      * @param isMerged replaced by USING, so that only its qualified name finds it
+     * @param key the distances from this column to those of its table's primary key; empty if it is
+     *     not a column of a stored table
      */
     record Entry(
             List<String> path,
@@ -36,17 +39,18 @@ final class Scope {
             String name,
             SqlType type,
             boolean isHidden,
-            boolean isMerged) {
+            boolean isMerged,
+            List<Integer> key) {
         Entry(List<String> path, String table, String name, SqlType type, boolean isHidden) {
-            this(path, table, name, type, isHidden, false);
+            this(path, table, name, type, isHidden, false, List.of());
         }
 
         Entry named(String newName) {
-            return new Entry(path, table, newName, type, isHidden, isMerged);
+            return new Entry(path, table, newName, type, isHidden, isMerged, key);
         }
 
         Entry merged() {
-            return new Entry(path, table, name, type, isHidden, true);
+            return new Entry(path, table, name, type, isHidden, true, key);
         }
 
         /** Whether no qualifiers can distinguish its table from that of {@code other}. */
@@ -91,14 +95,20 @@ final class Scope {
     private static Scope of(
             TableDescriptor table, List<String> path, String alias, boolean seesAll) {
         List<Entry> entries = new ArrayList<>(table.columns().size());
+        List<Integer> key = table.isSystem() || table.info().type() != ObjectType.TABLE
+                ? List.of()
+                : table.declaredKey();
         for (ColumnDescriptor column : table.columns()) {
+            int place = entries.size();
             boolean isSeen = seesAll || column.isNamed();
             entries.add(new Entry(
                     path,
                     alias,
                     isSeen ? column.name() : "",
                     column.type().base(),
-                    column.isHidden() || !isSeen));
+                    column.isHidden() || !isSeen,
+                    false,
+                    key.stream().map(ordinal -> ordinal - place).toList()));
         }
         return new Scope(entries, Optional.empty());
     }
@@ -171,6 +181,14 @@ final class Scope {
     /** The names of the columns in {@code *}. */
     List<String> starredNames() {
         return starred.stream().map(place -> entries.get(place).name()).toList();
+    }
+
+    /** Whether {@code keys} contain the primary key of the table that {@code column} is from. */
+    boolean isDetermined(Scalar.Column column, List<Scalar> keys) {
+        List<Integer> key = entries.get(column.index()).key();
+        return !key.isEmpty()
+                && key.stream()
+                        .allMatch(distance -> keys.contains(column(column.index() + distance)));
     }
 
     int width() {

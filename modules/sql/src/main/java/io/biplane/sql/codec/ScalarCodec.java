@@ -7,6 +7,7 @@ import io.biplane.sql.relation.Rel;
 import io.biplane.sql.scalar.Aggregate;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.SetFunction;
+import io.biplane.sql.scalar.ZippedSets;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.registry.Types;
@@ -168,13 +169,20 @@ final class ScalarCodec {
                 in.flag());
     }
 
-    /** A set-returning function by its signature. */
+    /** A set-returning function by its signature; zipped ones have no name, and their parts. */
     static void write(SetFunction function, PlanWriter out) {
-        out.text(function.name()).list(function.parameters(), (type, to) -> to.type(type));
+        if (function.body() instanceof ZippedSets(List<SetFunction> parts)) {
+            out.text("").list(parts, ScalarCodec::write);
+        } else {
+            out.text(function.name()).list(function.parameters(), (type, to) -> to.type(type));
+        }
     }
 
     static SetFunction setFunction(PlanReader in) {
         String name = in.text();
+        if (name.isEmpty()) {
+            return ZippedSets.of(in.list(ScalarCodec::setFunction));
+        }
         List<SqlType> parameters = in.list(PlanReader::type);
         Optional<SetFunction> found = SetFunction.isOfArray(name)
                 ? SetFunction.ofArray(name, parameters)

@@ -28,8 +28,6 @@ public enum Unsupported {
     ARRAY_FILTER("FILTER of array_agg", "Filter by WHERE in a subquery."),
     CHANGING_DELIMITER(
             "a delimiter that differs from row to row", "Append it to the text by concat."),
-    SEVERAL_SETS(
-            "several set functions in one select list", "Call them in FROM, each with an alias."),
 
     ARRAY_DIMENSIONS("an array of several dimensions", "Keep the inner arrays in rows, or JSONB."),
     TYPE("type %s", "Use one of the types that docs/reference/sql.md lists."),

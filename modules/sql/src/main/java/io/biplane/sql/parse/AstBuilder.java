@@ -314,6 +314,10 @@ final class AstBuilder {
             value.append(value.isEmpty() ? "" : ", ")
                     .append(part.DEFAULT() != null ? "" : settingText(variable, part));
         }
+        if (context.INTERVAL() != null) {
+            isDefault = false;
+            value.append(IntervalLiterals.zone(context.string(), context.intervalFields()));
+        }
         // TIME ZONE LOCAL is the default, the other LOCAL is how long the value holds.
         boolean isLocal = context.getChild(1).getText().equalsIgnoreCase("local");
         return new Statement.SetVariable(

@@ -1,9 +1,18 @@
 package io.biplane.sql.parse;
 
 import io.biplane.sql.ast.Expr;
+import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
+import io.biplane.sql.types.registry.Types;
+import io.biplane.sql.types.style.TimeZones;
+import io.biplane.sql.types.time.Interval;
 
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 
@@ -42,6 +51,33 @@ final class IntervalLiterals {
                         false,
                         false,
                         position);
+    }
+
+    /**
+     * The name of the time zone that lies this interval east of Greenwich; 22023 unless it is whole
+     * minutes, of at most 18 hours.
+     */
+    static String zone(
+            BiplaneSqlParser.StringContext literal,
+            BiplaneSqlParser.@Nullable IntervalFieldsContext units) {
+        String written = Names.string(literal).strip();
+        String fields = units == null ? "hour" : fields(units);
+        Interval offset = (Interval) Types.named("interval")
+                .orElseThrow()
+                .parse(withUnits(written, fields, fields.substring(fields.lastIndexOf(' ') + 1)));
+        Duration east = Duration.of(offset.micros(), ChronoUnit.MICROS);
+        if (offset.months() != 0
+                || offset.days() != 0
+                || east.abs().toMinutes() > 18 * 60
+                || !east.equals(east.truncatedTo(ChronoUnit.MINUTES))) {
+            throw SqlError.of(
+                            SqlState.INVALID_PARAMETER_VALUE,
+                            "invalid value for parameter \"timezone\": \"" + written + "\"")
+                    .hint("Give hours and minutes, as in INTERVAL '-03:30', up to 18 hours.")
+                    .at(Names.position(literal))
+                    .toException();
+        }
+        return TimeZones.nameOf(ZoneOffset.ofTotalSeconds((int) east.toSeconds()));
     }
 
     /** In lower case and without a precision; 42601 for a pair that is no range. */

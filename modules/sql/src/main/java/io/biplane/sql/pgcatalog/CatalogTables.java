@@ -39,8 +39,14 @@ public final class CatalogTables {
     static {
         List<String> all = new ArrayList<>(lines("tables.txt"));
         all.addAll(lines("cockroach-tables.txt"));
+        // The columns that CockroachDB adds to PostgreSQL's tables come last.
+        TreeMap<String, String> added = new TreeMap<>();
+        for (String line : lines("cockroach-columns.txt")) {
+            added.put(line.split(" ", 2)[0], line.substring(line.indexOf(' ')));
+        }
         for (String line : all) {
-            SystemTable table = table(line.split(" "));
+            SystemTable table =
+                    table((line + added.getOrDefault(line.split(" ", 2)[0], "")).split(" "));
             BY_NAME.put(table.schema() + "." + table.name(), table);
             BY_OID.put(table.oid(), table);
         }

@@ -37,7 +37,9 @@ final class ConstraintRows {
                 "connoinherit",
                 "conkey",
                 "confkey",
-                "conbin");
+                "conbin",
+                "consrc",
+                "condef");
         for (ListedConstraint one : catalog.constraints().values()) {
             Optional<Constraint.ForeignKey> key = one.reference().map(Reference::key);
             out.row(
@@ -58,7 +60,9 @@ final class ConstraintRows {
                             ? Null.NULL
                             : RelationRows.numbers(one.table(), one.ordinals()),
                     key.<Object>map(Constraint.ForeignKey::referencedIds).orElse(Null.NULL),
-                    one.check().<Object>map(sql -> sql).orElse(Null.NULL));
+                    one.check().<Object>map(sql -> sql).orElse(Null.NULL),
+                    one.check().<Object>map(sql -> "(" + sql + ")").orElse(Null.NULL),
+                    one.definition());
         }
     }
 

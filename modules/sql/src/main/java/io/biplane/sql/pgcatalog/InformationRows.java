@@ -1,10 +1,12 @@
 package io.biplane.sql.pgcatalog;
 
 import io.biplane.sql.catalog.ColumnDescriptor;
+import io.biplane.sql.catalog.Comments;
 import io.biplane.sql.catalog.Computed;
 import io.biplane.sql.catalog.ObjectInfo;
 import io.biplane.sql.catalog.ObjectLinks;
 import io.biplane.sql.catalog.SequenceDefinition;
+import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.privilege.Acl;
 import io.biplane.sql.privilege.PrivilegeSet;
 import io.biplane.sql.types.Null;
@@ -13,6 +15,7 @@ import io.biplane.sql.types.SqlType;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Rows of {@code information_schema}: the standard's view of the same things. Source: PostgreSQL 15
@@ -40,12 +43,13 @@ final class InformationRows {
     }
 
     static void schemata(SystemCatalog catalog, RowWriter out) {
-        out.columns("catalog_name", "schema_name", "schema_owner");
+        out.columns("catalog_name", "schema_name", "schema_owner", "crdb_is_user_defined");
         catalog.schemas()
                 .forEach(name -> out.row(
                         database(catalog),
                         name,
-                        PrivilegeFunctions.ofSchema(catalog, name).owner()));
+                        PrivilegeFunctions.ofSchema(catalog, name).owner(),
+                        CatalogTables.isSchema(name) || name.equals(Relations.PUBLIC) ? NO : YES));
     }
 
     static void tables(SystemCatalog catalog, RowWriter out) {
@@ -55,7 +59,8 @@ final class InformationRows {
                 "table_name",
                 "table_type",
                 "is_insertable_into",
-                "is_typed");
+                "is_typed",
+                "version");
         for (Relation relation : catalog.relations().all()) {
             if (!relation.isIndex() && !RelationRows.kind(relation).equals("S")) {
                 boolean isView = RelationRows.kind(relation).equals("v");
@@ -67,7 +72,8 @@ final class InformationRows {
                         relation.isSystem() || relation.table().info().view().isPresent()
                                 ? NO
                                 : YES,
-                        NO);
+                        NO,
+                        relation.table().version());
             }
         }
     }
@@ -105,7 +111,10 @@ final class InformationRows {
                 "identity_start",
                 "identity_increment",
                 "identity_maximum",
-                "identity_minimum");
+                "identity_minimum",
+                "column_comment",
+                "is_hidden",
+                "crdb_sql_type");
         for (Relation relation : catalog.relations().all()) {
             if (!relation.isIndex() && !RelationRows.kind(relation).equals("S")) {
                 for (RelationRows.Attribute attribute : RelationRows.columns(relation)) {
@@ -172,7 +181,58 @@ final class InformationRows {
                 text(identity.map(SequenceDefinition::start)),
                 text(identity.map(SequenceDefinition::increment)),
                 text(identity.map(SequenceDefinition::max)),
-                text(identity.map(SequenceDefinition::min)));
+                text(identity.map(SequenceDefinition::min)),
+                text(info.comments().on(Comments.column(column.id()))),
+                column.isHidden() ? YES : NO,
+                type.toString());
+    }
+
+    /** {@code statistics}: the columns of each index. Source: CockroachDB "information_schema". */
+    static void indexColumns(SystemCatalog catalog, RowWriter out) {
+        out.columns(
+                "table_catalog",
+                "table_schema",
+                "table_name",
+                "non_unique",
+                "index_schema",
+                "index_name",
+                "seq_in_index",
+                "column_name",
+                "direction",
+                "storing",
+                "implicit");
+        for (Relation relation : catalog.relations().all()) {
+            relation.index().ifPresent(index -> indexColumns(catalog, relation, index, out));
+        }
+    }
+
+    /** The primary index stores all other columns, and the others hold the primary key. */
+    private static void indexColumns(
+            SystemCatalog catalog, Relation relation, Relation.Index index, RowWriter out) {
+        TableDescriptor table = relation.table();
+        List<Integer> ordinals = Stream.concat(
+                        index.ordinals().stream(),
+                        (index.isPrimary() ? table.visibleOrdinals() : table.keyOrdinals())
+                                .stream())
+                .distinct()
+                .toList();
+        for (int i = 0; i < ordinals.size(); i++) {
+            boolean isKey = i < index.key().size();
+            boolean isImplicit = !index.isPrimary() && i >= index.ordinals().size();
+            boolean isStored = !isKey && !isImplicit;
+            out.row(
+                    database(catalog),
+                    relation.schema(),
+                    table.name(),
+                    index.isUnique() ? NO : YES,
+                    relation.schema(),
+                    relation.name(),
+                    i + 1,
+                    table.column(ordinals.get(i)).name(),
+                    isStored ? "N/A" : isKey && index.key().get(i).isDescending() ? "DESC" : "ASC",
+                    isStored ? YES : NO,
+                    isImplicit ? YES : NO);
+        }
     }
 
     private static Object text(Optional<?> value) {

@@ -37,7 +37,8 @@ final class RelationRows {
                 "relispopulated",
                 "relreplident",
                 "relchecks",
-                "relhastriggers");
+                "relhastriggers",
+                "relhaspkey");
         for (Relation relation : catalog.relations().all()) {
             boolean isView = kind(relation).equals("v");
             Constraints constraints =
@@ -61,7 +62,8 @@ final class RelationRows {
                     relation.isSystem() || !kind(relation).equals("r") ? "n" : "d",
                     constraints.checks().size(),
                     // psql looks for foreign keys only where there are triggers.
-                    constraints.wasReferenced() || !constraints.foreignKeys().isEmpty());
+                    constraints.wasReferenced() || !constraints.foreignKeys().isEmpty(),
+                    !relation.isSystem() && kind(relation).equals("r"));
         }
     }
 
@@ -128,7 +130,8 @@ final class RelationRows {
                 "attislocal",
                 "attcollation",
                 "attgenerated",
-                "attidentity");
+                "attidentity",
+                "attishidden");
         for (Relation relation : catalog.relations().all()) {
             for (Attribute attribute : columns(relation)) {
                 ColumnDescriptor column = attribute.column();
@@ -157,15 +160,14 @@ final class RelationRows {
                                 : column.isVirtual() ? "v" : "s",
                         relation.isIndex() || !relation.table().info().isIdentity(column.id())
                                 ? ""
-                                : relation.table().info().isAlwaysIdentity(column.id())
-                                        ? "a"
-                                        : "d");
+                                : relation.table().info().isAlwaysIdentity(column.id()) ? "a" : "d",
+                        column.isHidden());
             }
         }
     }
 
     static void defaults(SystemCatalog catalog, RowWriter out) {
-        out.columns("oid", "adrelid", "adnum", "adbin");
+        out.columns("oid", "adrelid", "adnum", "adbin", "adsrc");
         for (TableDescriptor table :
                 catalog.snapshot().tables(catalog.database().id())) {
             for (int ordinal : declared(table)) {
@@ -175,6 +177,7 @@ final class RelationRows {
                                 ObjectIds.part(table.id(), column.id()),
                                 ObjectIds.table(table.id()),
                                 column.id(),
+                                sql,
                                 sql));
             }
         }
@@ -270,14 +273,15 @@ final class RelationRows {
     }
 
     static void indexNames(SystemCatalog catalog, RowWriter out) {
-        out.columns("schemaname", "tablename", "indexname", "indexdef");
+        out.columns("schemaname", "tablename", "indexname", "indexdef", "crdb_oid");
         for (Relation relation : catalog.relations().all()) {
             if (relation.isIndex()) {
                 out.row(
                         relation.schema(),
                         relation.table().name(),
                         relation.name(),
-                        Definitions.index(relation, false));
+                        Definitions.index(relation, false),
+                        relation.oid());
             }
         }
     }

@@ -108,6 +108,7 @@ public final class SystemCatalog implements CatalogNames {
                 standard + "table_constraints",
                 new Source(false, ConstraintRows::tableConstraints));
         SOURCES.put(standard + "table_privileges", new Source(false, InformationRows::privileges));
+        SOURCES.put(standard + "statistics", new Source(false, InformationRows::indexColumns));
         SOURCES.put(standard + "tables", new Source(false, InformationRows::tables));
         SOURCES.put(standard + "views", new Source(false, InformationRows::views));
     }

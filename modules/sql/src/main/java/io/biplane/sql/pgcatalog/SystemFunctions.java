@@ -75,7 +75,15 @@ final class SystemFunctions {
         BODIES.put("current_setting", (c, a) -> setting(c, a));
         BODIES.put("current_user", (c, a) -> c.facts().user());
         BODIES.put("session_user", (c, a) -> c.facts().variable("session_user"));
-        // No function takes an advisory lock, so none is held. There is no type void.
+        // CockroachDB has no advisory locks, and these do nothing there either. Source: its docs,
+        // "PostgreSQL Compatibility".
+        for (String name :
+                List.of("try_advisory_lock", "advisory_unlock", "advisory_unlock_shared")) {
+            BODIES.put("pg_" + name, (c, a) -> true);
+        }
+        // Adapters report their version to the vendor's telemetry, which is not modelled.
+        BODIES.put("crdb_internal.increment_feature_counter", (c, a) -> true);
+        // There is no type void.
         BODIES.put("pg_advisory_unlock_all", (c, a) -> "");
         BODIES.put(
                 "statement_timestamp",

@@ -33,6 +33,7 @@ public final class ProtocolSession {
                 session.prepare(prepare.name(), prepare.sql(), prepare.declared());
             case SessionCall.Reserve(String name, String sql) -> session.reserve(name, sql);
             case SessionCall.Find(String name) -> session.checkPrepared(name);
+            case SessionCall.DescribeCursor(String name) -> session.describeCursor(name);
             case SessionCall.Configure configure -> configure(configure.variables());
             case SessionCall.Check check -> session.check(check.statements());
             case SessionCall.Forget(String name) -> {

@@ -77,6 +77,9 @@ public sealed interface SessionCall {
         }
     }
 
+    /** Returns the columns of a cursor that DECLARE has opened, and no rows; fails with 34000. */
+    record DescribeCursor(String name) implements SessionCall {}
+
     /** Runs what {@link Find} found. */
     record RunPrepared(PreparedStatements.Prepared statement, List<Object> parameters)
             implements SessionCall {

@@ -45,6 +45,7 @@ public final class SessionFunctions {
     /** The same of what is known without a look at the catalog. */
     private static final List<String> OF_SESSION = List.of(
             "decimal cluster_logical_timestamp",
+            "bool crdb_internal.increment_feature_counter string",
             "name current_catalog",
             "name current_database",
             "name current_role",
@@ -63,7 +64,11 @@ public final class SessionFunctions {
             "int4 information_schema._pg_numeric_precision oid int8",
             "int4 information_schema._pg_numeric_scale oid int8",
             "string oidvectortypes oidvector",
+            "bool pg_advisory_unlock int8",
+            "bool pg_advisory_unlock int8 int8",
             "string pg_advisory_unlock_all",
+            "bool pg_advisory_unlock_shared int8",
+            "bool pg_advisory_unlock_shared int8 int8",
             "int4 pg_backend_pid",
             "int4 pg_char_to_encoding name",
             "name pg_client_encoding",
@@ -101,6 +106,7 @@ public final class SessionFunctions {
             "bool pg_statistics_obj_is_visible oid",
             "string pg_tablespace_location oid",
             "int8 pg_tablespace_size oid",
+            "bool pg_try_advisory_lock int8",
             "bool pg_ts_config_is_visible oid",
             "bool pg_ts_dict_is_visible oid",
             "bool pg_ts_parser_is_visible oid",

@@ -233,7 +233,9 @@ public record SetFunction(
 
     /** The rows of one call. A NULL argument gives none, except to {@code unnest}. */
     public Iterator<Object[]> rows(Object[] arguments) {
-        return !name.equals(UNNEST) && Arrays.asList(arguments).contains(Null.NULL)
+        return !name.equals(UNNEST)
+                        && !(body instanceof ZippedSets)
+                        && Arrays.asList(arguments).contains(Null.NULL)
                 ? Collections.emptyIterator()
                 : body.rows(arguments);
     }

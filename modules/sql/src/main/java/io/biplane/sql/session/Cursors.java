@@ -130,6 +130,16 @@ final class Cursors {
         return fetch.isMove() ? List.of() : find(fetch.cursor()).result.columns();
     }
 
+    /** For the wire protocol, which takes a cursor for a portal. */
+    StatementResult describe(String name, WorkCounters work) {
+        Cursor cursor = byName.get(name);
+        if (cursor == null) {
+            throw new SqlException(
+                    SqlState.INVALID_CURSOR_NAME, "portal \"" + name + "\" does not exist");
+        }
+        return StatementResult.rows(cursor.result.columns(), List.of(), "", work);
+    }
+
     StatementResult fetch(Statement.Fetch fetch, WorkCounters work) {
         List<Row> rows = find(fetch.cursor()).advance(fetch);
         return fetch.isMove()

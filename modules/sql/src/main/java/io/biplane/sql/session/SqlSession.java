@@ -271,6 +271,12 @@ public final class SqlSession {
         });
     }
 
+    /** A result with the columns of the cursor {@code name}; 34000 if there is none. */
+    public Promise<StatementResult> describeCursor(String name) {
+        WorkCounters work = new WorkCounters();
+        return start(work, () -> Promise.ready(view.cursors().describe(name, work)));
+    }
+
     /** What was prepared under {@code name}. */
     public Optional<PreparedStatements.Prepared> prepared(String name) {
         return prepared.known(name);

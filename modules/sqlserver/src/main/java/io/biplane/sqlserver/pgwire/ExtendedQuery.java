@@ -203,6 +203,12 @@ final class ExtendedQuery implements CopyTransfer.Owner {
     }
 
     private Promise<Conversation.Phase> describe(FrontendMessage.Describe describe) {
+        if (describe.target() == Target.PORTAL && !session.portals().containsKey(describe.name())) {
+            return call(new SessionCall.DescribeCursor(describe.name()), reply -> {
+                describe(RowEncoder.text(reply.result().columns()));
+                return goOn();
+            });
+        }
         if (describe.target() == Target.PORTAL) {
             describe(portal(describe.name()).encoder());
             return goOn();

@@ -92,10 +92,15 @@ public final class TimeZones {
             if (!hours.matches()) {
                 return zone.getId();
             }
-            String east = zone.getId().replace(":00", "");
-            return isPosix(hours)
-                    ? name.toUpperCase(Locale.ROOT)
-                    : "<" + east + ">" + (east.startsWith("-") ? "+" : "-") + east.substring(1);
+            return isPosix(hours) ? name.toUpperCase(Locale.ROOT) : nameOf((ZoneOffset) zone);
         });
+    }
+
+    /** The name of a fixed offset, such as {@code <-03>+03}. */
+    public static String nameOf(ZoneOffset offset) {
+        String east = offset.getId().replace(":00", "");
+        return offset.equals(ZoneOffset.UTC)
+                ? "UTC"
+                : "<" + east + ">" + (east.startsWith("-") ? "+" : "-") + east.substring(1);
     }
 }
