@@ -554,8 +554,8 @@ transactionMode
 sessionSetting
     : SET SESSION CHARACTERISTICS AS TRANSACTION transactionMode (COMMA? transactionMode)*
     | SET TRANSACTION transactionMode (COMMA? transactionMode)*
-    | SET (SESSION | LOCAL)? variable (EQ | TO) settingValue (COMMA settingValue)*
-    | SET (SESSION | LOCAL)? TIME ZONE (LOCAL | INTERVAL string intervalFields? | settingValue)
+    | SET (SESSION | LOCAL)? variable (EQ | TO) (PLACEHOLDER | settingValue (COMMA settingValue)*)
+    | SET (SESSION | LOCAL)? TIME ZONE (PLACEHOLDER | LOCAL | INTERVAL string intervalFields? | settingValue)
     | SET (SESSION | LOCAL)? NAMES settingValue
     | RESET SESSION? variable
     | RESET ALL
@@ -722,7 +722,8 @@ rangeExpr : concat rangeSuffix? ;
 rangeSuffix
     : NOT? BETWEEN SYMMETRIC? concat AND concat
     | NOT? IN LPAREN (select | expr (COMMA expr)*) RPAREN
-    | NOT? (LIKE | ILIKE) (likeAny | concat)
+    | NOT? (LIKE | ILIKE) (likeAny | concat (ESCAPE concat)?)
+    | NOT? SIMILAR TO concat (ESCAPE concat)?
     ;
 
 likeAny : quantified ;
@@ -764,7 +765,7 @@ collation : (name DOT)* anyName ;
 castExpr : subscripted (DOUBLE_COLON typeName | annotation)* ;
 annotation : TRIPLE_COLON typeName ;
 subscripted : primary (subscript | field)* ;
-subscript : LBRACKET expr RBRACKET ;
+subscript : LBRACKET (low=expr (COLON high=expr?)? | COLON high=expr?) RBRACKET ;
 field : DOT anyName ;
 
 primary
@@ -787,7 +788,7 @@ primary
     | CURRENT_TIMESTAMP LPAREN precision=INTEGER RPAREN
     | clockFunction
     | intervalLiteral
-    | functionCall (FILTER LPAREN where RPAREN)? (OVER (windowName=name | LPAREN window RPAREN))?
+    | functionCall withinGroup? (FILTER LPAREN where RPAREN)? (OVER (windowName=name | LPAREN window RPAREN))?
     | bareFunction (LPAREN RPAREN)?
     | SUBSTRING LPAREN expr (FROM expr)? (FOR expr)? (COMMA expr)* RPAREN
     | TRIM LPAREN (BOTH | LEADING | TRAILING)? (FROM expr | expr (FROM expr | COMMA expr)?) RPAREN
@@ -798,9 +799,11 @@ primary
 
 functionCall
     : functionName LPAREN
-      (STAR | (ALL | DISTINCT)? expr (COMMA expr)* (ORDER BY orderItem (COMMA orderItem)*)?)?
+      (STAR | (ALL | DISTINCT)? expr (PLACING expr FROM expr (FOR expr)? | (COMMA expr)* (ORDER BY orderItem (COMMA orderItem)*)?))?
       RPAREN
     ;
+
+withinGroup : WITHIN GROUP LPAREN ORDER BY orderItem (COMMA orderItem)* RPAREN ;
 
 window
     : base=name? (PARTITION BY expr (COMMA expr)*)? (ORDER BY orderItem (COMMA orderItem)*)? frame?
@@ -859,6 +862,7 @@ columnWord : EXISTS | SUBSTRING | TIMESTAMP | TIMESTAMPTZ | TRIM ;
 /** Keywords that are printed as names without quotes. */
 plainWord
     : DAY | EXTENSION | HASH | HOUR | INDEXES | INTERVAL | INVERTED | INVISIBLE | KEYS | MINUTE | MONTH | SECOND
+    | ESCAPE | PLACING | SIMILAR | WITHIN
     | STORED | UNTIL | VISIBILITY | VISIBLE | YEAR
     | FAILURE | GLOBAL | GOAL | LOCALITY | REGION | REGIONAL | REGIONS | SECONDARY | SURVIVAL | SURVIVE
     ;
@@ -891,6 +895,7 @@ nonReserved
 DAY : 'day' ; HOUR : 'hour' ; INTERVAL : 'interval' ; MINUTE : 'minute' ; MONTH : 'month' ; SECOND : 'second' ; YEAR : 'year' ;
 EXTENSION : 'extension' ; HASH : 'hash' ; INDEXES : 'indexes' ; INVERTED : 'inverted' ; INVISIBLE : 'invisible' ; KEYS : 'keys' ;
 STORED : 'stored' ; UNTIL : 'until' ; VISIBILITY : 'visibility' ; VISIBLE : 'visible' ;
+ESCAPE : 'escape' ; PLACING : 'placing' ; SIMILAR : 'similar' ; WITHIN : 'within' ;
 CURRENT_TIME : 'current_time' ; LOCALTIME : 'localtime' ; LOCALTIMESTAMP : 'localtimestamp' ;
 FAILURE : 'failure' ; GLOBAL : 'global' ; GOAL : 'goal' ; LOCALITY : 'locality' ; REGION : 'region' ; REGIONAL : 'regional' ;
 REGIONS : 'regions' ; SECONDARY : 'secondary' ; SURVIVAL : 'survival' ; SURVIVE : 'survive' ;
@@ -954,11 +959,11 @@ LPAREN : '(' ; RPAREN : ')' ; LBRACKET : '[' ; RBRACKET : ']' ; COMMA : ',' ; SE
 DOT : '.' ; AT_SIGN : '@' ; DOUBLE_COLON : '::' ; EQ : '=' ; NE : '<>' | '!=' ; LE : '<=' ; GE : '>=' ; LT : '<' ;
 GT : '>' ; PLUS : '+' ; MINUS : '-' ; STAR : '*' ; DOUBLE_SLASH : '//' ; SLASH : '/' ;
 PERCENT : '%' ; CONCAT : '||' ; AMPERSAND : '&' ; PIPE : '|' ;
-CARET : '^' ; JSON_OPERATOR : '->' | '->>' | '#>' | '#>>' | '@>' | '<@' | '?' | '?|' | '?&' ;
+CARET : '^' ; JSON_OPERATOR : '->' | '->>' | '#>' | '#>>' | '#-' | '@>' | '<@' | '?' | '?|' | '?&' ;
 MATCH : '~' ; NOT_MATCH : '!~' ; MATCH_ANY_CASE : '~*' ; NOT_MATCH_ANY_CASE : '!~*' ;
 LIKE_OPERATOR : '~~' | '~~*' | '!~~' | '!~~*' ;
 SHIFT_LEFT : '<<' ; SHIFT_RIGHT : '>>' ; HASH_SIGN : '#' ; OVERLAP : '&&' ; CONTAINED_OR_EQUAL : '<<=' ; CONTAINS_OR_EQUAL : '>>=' ;
-TRIPLE_COLON : ':::' ; LBRACE : '{' ; RBRACE : '}' ;
+TRIPLE_COLON : ':::' ; COLON : ':' ; LBRACE : '{' ; RBRACE : '}' ;
 
 PLACEHOLDER : '$' [0-9]+ ;
 INTEGER : [0-9]+ ;

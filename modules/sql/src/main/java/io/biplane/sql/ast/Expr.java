@@ -88,6 +88,10 @@ public sealed interface Expr {
     /** {@code array[index]}. */
     record Subscript(Expr array, Expr index, int position) implements Expr {}
 
+    /** {@code array[low:high]}. */
+    record Slice(Expr array, Optional<Expr> low, Optional<Expr> high, int position)
+            implements Expr {}
+
     /** {@code (record).name}. */
     record Field(Expr record, String name, int position) implements Expr {}
 
@@ -114,6 +118,14 @@ public sealed interface Expr {
     /** An aggregate over the rows that satisfy {@code filter}, in an order. */
     record Aggregated(FunctionCall call, List<Query.Sort> order, Optional<Expr> filter)
             implements Expr {
+        /** The aggregates whose order is written as WITHIN GROUP. */
+        public static final List<String> WITHIN_GROUP =
+                List.of("mode", "percentile_cont", "percentile_disc");
+
+        public boolean isWithinGroup() {
+            return WITHIN_GROUP.contains(call.name()) && !order.isEmpty();
+        }
+
         @Override
         public int position() {
             return call.position();
@@ -184,6 +196,7 @@ public sealed interface Expr {
         JSON_GET_TEXT("->>"),
         JSON_PATH("#>"),
         JSON_PATH_TEXT("#>>"),
+        JSON_REMOVE_PATH("#-"),
         CONTAINS("@>"),
         CONTAINED("<@"),
         HAS_KEY("?"),

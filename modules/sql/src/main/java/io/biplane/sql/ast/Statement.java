@@ -340,6 +340,9 @@ public sealed interface Statement
      */
     record SetVariable(Name variable, Optional<String> value, boolean isLocal) implements Setting {}
 
+    /** {@code SET variable = $number}. It runs as the {@link SetVariable} with that value. */
+    record SetFromParameter(Name variable, int number, boolean isLocal) implements Session {}
+
     enum ResetAll implements Setting {
         RESET_ALL
     }

@@ -131,6 +131,7 @@ final class ExprBinder {
             case Expr.Like like -> like(like);
             case Expr.ArrayLiteral array -> arrayLiteral(array);
             case Expr.Subscript subscript -> subscript(subscript);
+            case Expr.Slice slice -> functions.slice(slice);
             case Expr.Field field -> field(field);
         };
     }

@@ -2,6 +2,7 @@ package io.biplane.sql.bind;
 
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Query;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.Unsupported;
@@ -41,7 +42,7 @@ final class FunctionBinder {
 
     Scalar bind(Expr.FunctionCall call) {
         if (Types.isAggregate(call.name())) {
-            return aggregates.within(() -> aggregate(call));
+            return aggregates.within(() -> aggregate(call, Optional.empty()));
         }
         if (call.isStar() || call.isDistinct()) {
             throw new SqlException(
@@ -53,7 +54,7 @@ final class FunctionBinder {
             case "now", "current_timestamp", "transaction_timestamp" ->
                 noArguments(call, new Scalar.Now(SqlType.TIMESTAMPTZ));
             case "current_date" -> noArguments(call, now("date"));
-            case "localtime" -> now("time");
+            case "localtime", "current_time" -> now("time");
             case "localtimestamp" -> now("timestamp");
             case "clock_timestamp" -> noArguments(call, clock());
             case "date" -> date(call);
@@ -73,6 +74,13 @@ final class FunctionBinder {
             case "to_json", "to_jsonb" -> new JsonBinder(exprs).conversion(call);
             case "json_build_array", "jsonb_build_array" -> new JsonBinder(exprs).array(call);
             case "json_build_object", "jsonb_build_object" -> new JsonBinder(exprs).object(call);
+            case "json_extract_path",
+                    "jsonb_extract_path",
+                    "json_extract_path_text",
+                    "jsonb_extract_path_text" -> new JsonBinder(exprs).path(call);
+            case "array_to_json" -> new JsonBinder(exprs).ofArray(call);
+            case "num_nulls", "num_nonnulls" -> countOfNulls(call);
+            case "substring" -> overload(withTypedPattern(call));
             case "power", "pow" -> power(call);
             case "age" -> overload(call.arguments().size() == 1 ? sinceToday(call) : call);
             case "nullif" -> nullIf(call);
@@ -86,6 +94,11 @@ final class FunctionBinder {
      */
     Scalar bind(Expr.Aggregated aggregated) {
         Expr.FunctionCall call = aggregated.call();
+        if (aggregated.isWithinGroup()) {
+            AggregateForms forms = new AggregateForms(exprs);
+            Scalar values = forms.filtered(forms.sorted(aggregated), aggregated.filter());
+            return forms.ofSorted(aggregated, add("array_agg", values, call));
+        }
         if (!Types.isAggregate(call.name())) {
             throw new SqlException(
                     SqlState.WRONG_OBJECT_TYPE,
@@ -95,25 +108,7 @@ final class FunctionBinder {
         if (!aggregated.order().isEmpty()) {
             aggregates.orderBy(order(aggregated.order()), call.position());
         }
-        if (aggregated.filter().isEmpty()) {
-            return bind(call);
-        }
-        if (call.name().equals("array_agg")) {
-            throw Unsupported.ARRAY_FILTER.at(call.position()).toException();
-        }
-        List<Expr> arguments = new ArrayList<>(call.arguments());
-        Expr first = call.isStar()
-                ? new Expr.BoolLiteral(true, call.position())
-                : arguments.isEmpty() ? new Expr.NullLiteral(call.position()) : arguments.remove(0);
-        boolean isJson = JsonBinder.isAggregate(call.name()) && call.arguments().size() == 1;
-        Expr.When kept = new Expr.When(
-                aggregated.filter().orElseThrow(), isJson ? JsonBinder.neverNull(first) : first);
-        arguments.add(
-                0,
-                new Expr.Case(Optional.empty(), List.of(kept), Optional.empty(), call.position()));
-        String name = isJson ? JsonAccumulator.FILTERED : call.name();
-        return aggregates.within(() -> aggregate(
-                new Expr.FunctionCall(name, arguments, false, call.isDistinct(), call.position())));
+        return aggregates.within(() -> aggregate(call, aggregated.filter()));
     }
 
     private List<Scalar.WindowOrder> order(List<Query.Sort> keys) {
@@ -128,7 +123,7 @@ final class FunctionBinder {
     }
 
     /** The texts are collected; the delimiter, one for all, goes between them in the end. */
-    private Scalar stringAggregate(Expr.FunctionCall call) {
+    private Scalar stringAggregate(Expr.FunctionCall call, Optional<Expr> filter) {
         List<Scalar> arguments = exprs.bind(call.arguments());
         if (call.isStar() || arguments.size() != 2) {
             throw undefined(call, arguments);
@@ -144,30 +139,45 @@ final class FunctionBinder {
         if (!Scalars.isRowIndependent(texts.get(1))) {
             throw Unsupported.CHANGING_DELIMITER.at(call.position()).toException();
         }
-        Aggregate aggregate = Aggregate.of(call.name(), texts.get(0)).orElseThrow();
-        Scalar collected = aggregates.add(
-                call.isDistinct() ? aggregate.distinct() : aggregate, call.position());
+        Scalar collected =
+                add(call.name(), new AggregateForms(exprs).filtered(texts.get(0), filter), call);
         return new Scalar.Call(ArrayFunctions.JOINED, List.of(collected, texts.get(1)));
     }
 
-    private Scalar aggregate(Expr.FunctionCall call) {
-        if (call.name().equals("string_agg")) {
-            return stringAggregate(call);
+    private Scalar aggregate(Expr.FunctionCall call, Optional<Expr> filter) {
+        String name = call.name();
+        if (name.equals("string_agg")) {
+            return stringAggregate(call, filter);
         }
-        if (call.isStar() && call.name().equals("count")) {
-            return aggregates.add(Aggregate.countRows(), call.position());
+        AggregateForms forms = new AggregateForms(exprs);
+        if (call.isStar() && name.equals("count")) {
+            return filter.isEmpty()
+                    ? aggregates.add(Aggregate.countRows(), call.position())
+                    : add(
+                            name,
+                            forms.filtered(new Scalar.Constant(true, SqlType.BOOL), filter),
+                            call);
         }
-        if (call.isStar() || call.arguments().size() != 1) {
-            throw undefined(call, List.of());
+        Scalar operand = forms.operand(call);
+        // Those that keep NULLs get an operand that is NULL only in the rejected rows.
+        if (filter.isPresent() && JsonBinder.isAggregate(name)) {
+            return add(
+                    JsonAccumulator.FILTERED,
+                    forms.filtered(JsonBinder.neverNull(operand), filter),
+                    call);
         }
-        Scalar bound = JsonBinder.isAggregate(call.name())
-                ? new JsonBinder(exprs).json(call.arguments().get(0))
-                : exprs.bind(call.arguments().get(0));
-        Scalar operand = bound.type().kind() == Kind.UNKNOWN
-                ? coercion.implicit(bound, SqlType.STRING, call.position()).orElse(bound)
-                : bound;
-        Aggregate aggregate = Aggregate.of(call.name(), operand)
-                .orElseThrow(() -> undefined(call, List.of(operand)));
+        if (filter.isPresent() && name.equals("array_agg")) {
+            return add(
+                    "array_cat_agg",
+                    forms.filtered(ArrayForms.literal(List.of(operand), call.position()), filter),
+                    call);
+        }
+        return add(name, forms.filtered(operand, filter), call);
+    }
+
+    private Scalar add(String name, Scalar operand, Expr.FunctionCall call) {
+        Aggregate aggregate =
+                Aggregate.of(name, operand).orElseThrow(() -> undefined(call, List.of(operand)));
         return aggregates.add(
                 call.isDistinct() ? aggregate.distinct() : aggregate, call.position());
     }
@@ -193,6 +203,45 @@ final class FunctionBinder {
         }
         return coercion.operator(
                 Expr.BinaryOperator.POWER, arguments.get(0), arguments.get(1), call.position());
+    }
+
+    /** {@code num_nulls(a, b)} is {@code (a IS NULL)::INT8 + (b IS NULL)::INT8}. */
+    private Scalar countOfNulls(Expr.FunctionCall call) {
+        int at = call.position();
+        boolean isNegated = call.name().equals("num_nonnulls");
+        Expr.TypeName integer = new Expr.TypeName("int8", List.of(), false, at);
+        return exprs.bind(call.arguments().stream()
+                .<Expr>map(one -> new Expr.Cast(
+                        new Expr.IsTest(one, Expr.TruthTest.NULL, isNegated, at), integer, at))
+                .reduce((sum, one) -> new Expr.Binary(Expr.BinaryOperator.ADD, sum, one, at))
+                .orElseThrow(() -> undefined(call, List.of())));
+    }
+
+    /** A string literal after the text is a regular expression, not a position. */
+    private static Expr.FunctionCall withTypedPattern(Expr.FunctionCall call) {
+        List<Expr> given = call.arguments();
+        if (given.size() != 2 || !(given.get(1) instanceof Expr.StringLiteral pattern)) {
+            return call;
+        }
+        Expr.TypeName text = new Expr.TypeName("string", List.of(), false, pattern.position());
+        return new Expr.FunctionCall(
+                call.name(),
+                List.of(given.get(0), new Expr.Cast(pattern, text, pattern.position())),
+                false,
+                false,
+                call.position());
+    }
+
+    Scalar slice(Expr.Slice slice) {
+        int at = slice.position();
+        List<Expr> parts = List.of(
+                slice.array(),
+                slice.low().orElse(new Expr.IntegerLiteral("1", at)),
+                slice.high()
+                        .orElse(new Expr.IntegerLiteral(String.valueOf(Integer.MAX_VALUE), at)));
+        return ofArray(
+                new Expr.FunctionCall(ArrayFunctions.SLICE, parts, false, false, at),
+                exprs.bind(parts));
     }
 
     /** {@code age(x)} is {@code age(current_date, x)}. */
@@ -247,8 +296,15 @@ final class FunctionBinder {
             throw undefined(call, List.of());
         }
         String name = call.name().toUpperCase(Locale.ROOT);
-        return coercion.sameType(
-                exprs.bind(call.arguments()), name, Positions.starts(call.arguments()));
+        // ARRAY[] takes its type from the first argument, as '{}' does.
+        List<Expr> arguments = new ArrayList<>(call.arguments());
+        arguments
+                .subList(1, arguments.size())
+                .replaceAll(one -> one instanceof Expr.ArrayLiteral array
+                                && array.elements().isEmpty()
+                        ? new Expr.StringLiteral("{}", one.position())
+                        : one);
+        return coercion.sameType(exprs.bind(arguments), name, Positions.starts(call.arguments()));
     }
 
     private Scalar extreme(Expr.FunctionCall call, int sign) {
@@ -291,7 +347,8 @@ final class FunctionBinder {
             Scalar argument = arguments.get(i);
             SqlType wanted = switch (call.name()) {
                 case "array_to_string" -> SqlType.STRING;
-                case "array_remove" -> element;
+                case "array_cat" -> arguments.getFirst().type().base();
+                case "array_remove", "array_replace", "array_positions" -> element;
                 case "array_position" -> i == 1 ? element : SqlType.INT8;
                 default -> SqlType.INT8;
             };
@@ -318,6 +375,12 @@ final class FunctionBinder {
         if (call.name().equals("array_append") && arguments.size() == 2) {
             return append(call, arguments);
         }
+        if (call.name().equals("array_prepend") && arguments.size() == 2) {
+            return append(call, arguments.reversed());
+        }
+        if (call.name().equals("array_cat") && arguments.size() == 2) {
+            return ofArray(call, exprs.sameType(arguments, "ARRAY_CAT", call.position()));
+        }
         if (ArrayFunctions.NAMES.contains(call.name())) {
             return ofArray(call, arguments);
         }
@@ -325,40 +388,46 @@ final class FunctionBinder {
             // That form exists only in FROM.
             throw undefined(call, arguments);
         }
-        Optional<Scalar> set = setCall(call).map(rows -> aggregates.rowsOf(rows, call.position()));
+        Optional<Rel.SetCall> set = setCall(call);
         if (set.isPresent()) {
-            return set.get();
+            if (set.get().function().columns().size() > 1) {
+                throw Unsupported.SET_OF_ROWS.at(call.position(), call.name()).toException();
+            }
+            return aggregates.rowsOf(set.get(), call.position());
         }
         if (overloads.isEmpty()) {
-            throw new SqlException(
-                    SqlState.UNDEFINED_FUNCTION,
-                    "unknown function: " + call.name() + "()",
-                    call.position());
+            throw SqlError.of(
+                            SqlState.UNDEFINED_FUNCTION, "unknown function: " + call.name() + "()")
+                    .at(call.position())
+                    .hint(
+                            "CockroachDB may have it. docs/reference/sql.md lists the functions that Biplane has.")
+                    .toException();
         }
         for (Overload overload : overloads) {
-            if (matches(overload, arguments, true)) {
-                return coercion.call(overload.function(), coerce(overload, arguments, call));
+            if (matches(overload.parameters(), overload.isVariadic(), arguments, true)) {
+                return coercion.call(
+                        overload.function(), coerce(overload.parameters(), arguments, call));
             }
         }
         for (Overload overload : overloads) {
-            if (matches(overload, arguments, false)) {
-                return coercion.call(overload.function(), coerce(overload, arguments, call));
+            if (matches(overload.parameters(), overload.isVariadic(), arguments, false)) {
+                return coercion.call(
+                        overload.function(), coerce(overload.parameters(), arguments, call));
             }
         }
         throw undefined(call, arguments);
     }
 
-    private static boolean matches(Overload overload, List<Scalar> arguments, boolean isExact) {
-        if (overload.isVariadic()
-                ? arguments.isEmpty()
-                : overload.parameters().size() != arguments.size()) {
+    private static boolean matches(
+            List<Kind> parameters, boolean isVariadic, List<Scalar> arguments, boolean isExact) {
+        if (isVariadic ? arguments.isEmpty() : parameters.size() != arguments.size()) {
             return false;
         }
         for (int i = 0; i < arguments.size(); i++) {
             Kind from = arguments.get(i).type().kind();
-            Kind to = parameter(overload, i);
+            Kind to = parameter(parameters, i);
             boolean isTaken = from == Kind.UNKNOWN
-                    || overload.isVariadic() && !isExact
+                    || isVariadic && !isExact
                     || (isExact ? Types.isSame(from, to) : Types.isImplicit(from, to));
             if (!isTaken) {
                 return false;
@@ -367,16 +436,16 @@ final class FunctionBinder {
         return true;
     }
 
-    private static Kind parameter(Overload overload, int index) {
-        int last = overload.parameters().size() - 1;
-        return overload.parameters().get(Math.min(index, last));
+    private static Kind parameter(List<Kind> parameters, int index) {
+        return parameters.get(Math.min(index, parameters.size() - 1));
     }
 
-    private List<Scalar> coerce(Overload overload, List<Scalar> arguments, Expr.FunctionCall call) {
+    private List<Scalar> coerce(
+            List<Kind> parameters, List<Scalar> arguments, Expr.FunctionCall call) {
         List<Scalar> coerced = new ArrayList<>(arguments.size());
         for (int i = 0; i < arguments.size(); i++) {
             Scalar argument = arguments.get(i);
-            SqlType type = SqlType.of(parameter(overload, i));
+            SqlType type = SqlType.of(parameter(parameters, i));
             int position = call.arguments().get(i).position();
             coerced.add(coercion.implicit(argument, type, position)
                     .orElseGet(() ->
@@ -400,18 +469,9 @@ final class FunctionBinder {
         }
         List<Scalar> arguments = exprs.bind(call.arguments());
         for (SetFunction function : overloads) {
-            List<Scalar> coerced = new ArrayList<>();
-            for (int i = 0; i < arguments.size(); i++) {
-                if (function.parameters().size() == arguments.size()) {
-                    coercion.implicit(
-                                    arguments.get(i),
-                                    function.parameters().get(i),
-                                    call.arguments().get(i).position())
-                            .ifPresent(coerced::add);
-                }
-            }
-            if (coerced.size() == function.parameters().size()) {
-                return Optional.of(new Rel.SetCall(function, coerced));
+            List<Kind> kinds = function.parameters().stream().map(SqlType::kind).toList();
+            if (matches(kinds, false, arguments, false)) {
+                return Optional.of(new Rel.SetCall(function, coerce(kinds, arguments, call)));
             }
         }
         throw undefined(call, arguments);

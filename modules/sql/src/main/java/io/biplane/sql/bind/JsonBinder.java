@@ -9,6 +9,8 @@ import io.biplane.sql.scalar.RowFunctions;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.registry.Types;
+import io.biplane.sql.typing.ArrayForms;
 import io.biplane.sql.typing.Coercion;
 
 import org.jspecify.annotations.NullMarked;
@@ -30,11 +32,47 @@ final class JsonBinder {
     }
 
     /** The operand of {@code jsonb_agg} with a FILTER, which is NULL only in rejected rows. */
-    static Expr neverNull(Expr operand) {
-        int at = operand.position();
-        Expr json = new Expr.FunctionCall("to_jsonb", List.of(operand), false, false, at);
-        return new Expr.FunctionCall(
-                "coalesce", List.of(json, new Expr.StringLiteral("null", at)), false, false, at);
+    static Scalar neverNull(Scalar json) {
+        return new Scalar.Coalesce(List.of(
+                json,
+                new Scalar.Constant(
+                        JsonFunctions.JSONB.kind().parse("null"), JsonFunctions.JSONB)));
+    }
+
+    /** {@code jsonb_extract_path(j, a, b)} is {@code j #> ARRAY[a, b]}. */
+    Scalar path(Expr.FunctionCall call) {
+        List<Scalar> given = exprs.bind(call.arguments());
+        List<Scalar> typed = new ArrayList<>();
+        for (Scalar one : given) {
+            typed.add(exprs.coercion()
+                    .implicit(
+                            one,
+                            typed.isEmpty() ? JsonFunctions.JSONB : SqlType.STRING,
+                            call.position())
+                    .orElseThrow(() -> FunctionBinder.undefined(call, given)));
+        }
+        if (typed.isEmpty()) {
+            throw FunctionBinder.undefined(call, given);
+        }
+        Scalar steps = new Scalar.Call(
+                ArrayForms.literal(SqlType.of(Types.arrayOf(Kind.STRING).orElseThrow())),
+                List.copyOf(typed.subList(1, typed.size())));
+        return exprs.operator(
+                call.name().endsWith("_text")
+                        ? BinaryOperator.JSON_PATH_TEXT
+                        : BinaryOperator.JSON_PATH,
+                typed.getFirst(),
+                Coercion.fold(steps),
+                call.position());
+    }
+
+    /** {@code array_to_json}, which takes only arrays. */
+    Scalar ofArray(Expr.FunctionCall call) {
+        List<Scalar> given = exprs.bind(call.arguments());
+        if (given.size() != 1 || given.getFirst().type().kind().element().isEmpty()) {
+            throw FunctionBinder.undefined(call, given);
+        }
+        return json(given.getFirst(), call.position());
     }
 
     Scalar conversion(Expr.FunctionCall call) {

@@ -44,6 +44,7 @@ final class OutputNames {
                     Expr.Like _,
                     Expr.ArrayLiteral _,
                     Expr.Subscript _,
+                    Expr.Slice _,
                     Expr.Quantified _ -> "?column?";
         };
     }

@@ -47,6 +47,7 @@ final class Positions {
                 case Expr.InList in -> first = in.operand();
                 case Expr.Quantified quantified -> first = quantified.operand();
                 case Expr.Subscript subscript -> first = subscript.array();
+                case Expr.Slice slice -> first = slice.array();
                 case Expr.Between between -> first = between.range().operand();
                 case Expr.IsDistinct is -> first = is.left();
                 case Expr.Literal _,

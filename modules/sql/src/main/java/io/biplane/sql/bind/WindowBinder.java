@@ -34,7 +34,10 @@ final class WindowBinder {
     /** Source: PostgreSQL 15 manual, "Window Functions". */
     static Scalar bind(Expr.Windowed windowed, ExprBinder exprs) {
         WindowBinder binder = new WindowBinder(windowed, exprs);
-        return Types.isAggregate(binder.call.name()) ? binder.aggregate() : binder.function();
+        return Types.isAggregate(binder.call.name())
+                        || Expr.Aggregated.WITHIN_GROUP.contains(binder.call.name())
+                ? binder.aggregate()
+                : binder.function();
     }
 
     private Scalar aggregate() {

@@ -25,7 +25,7 @@ public enum Unsupported {
             "Compute it in the outer query and use the result."),
     SEVERAL_ORDERS(
             "aggregates in different orders", "Compute each in a subquery that has one order."),
-    ARRAY_FILTER("FILTER of array_agg", "Filter by WHERE in a subquery."),
+    SET_OF_ROWS("%s() in a select list", "Call it in FROM, where it has several columns."),
     CHANGING_DELIMITER(
             "a delimiter that differs from row to row", "Append it to the text by concat."),
 
@@ -76,7 +76,7 @@ public enum Unsupported {
     GROUPING_SETS(
             "grouping by GROUPING SETS, ROLLUP or CUBE",
             "Write one query for each grouping, and combine them with UNION ALL."),
-    WITHIN_GROUP("WITHIN GROUP", "Use ORDER BY with LIMIT and OFFSET, or a window function."),
+    WITHIN_GROUP("WITHIN GROUP for %s", "Use a window function, or ORDER BY among the arguments."),
     TEMPORARY(
             "a temporary table, view or sequence",
             "Create an ordinary one and drop it afterwards."),
@@ -89,6 +89,7 @@ public enum Unsupported {
             "Use YYYY, MM, DD, HH24, MI, SS and MS, and put other letters in double quotes."),
     COLLATION("the collation %s", "Leave it out: text sorts by code point."),
     FULL_TEXT("full-text search", "Use LIKE or a regular expression."),
+    JSON_PATH("a JSON path query", "Use the operators ->, #> and @>, or jsonb_extract_path."),
     INDEX_HINT("the index hint %s", "Name an index, as in t@index, or leave the hint out."),
     VARIABLE("the setting %s", "Leave the variable at its default."),
     CLAUSE("%s at this place", "Leave it out: docs/reference/sql.md shows the supported forms."),

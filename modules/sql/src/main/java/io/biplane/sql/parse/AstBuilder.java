@@ -307,6 +307,14 @@ final class AstBuilder {
         if (context.SHOW() != null) {
             return new Statement.ShowVariable(Optional.of(variable));
         }
+        // TIME ZONE LOCAL is the default, the other LOCAL is how long the value holds.
+        boolean isLocal = context.getChild(1).getText().equalsIgnoreCase("local");
+        if (context.PLACEHOLDER() != null) {
+            return new Statement.SetFromParameter(
+                    variable,
+                    exprs.placeholder(context.PLACEHOLDER().getSymbol()).number(),
+                    isLocal);
+        }
         StringBuilder value = new StringBuilder();
         boolean isDefault = context.settingValue().isEmpty();
         for (BiplaneSqlParser.SettingValueContext part : context.settingValue()) {
@@ -318,8 +326,6 @@ final class AstBuilder {
             isDefault = false;
             value.append(IntervalLiterals.zone(context.string(), context.intervalFields()));
         }
-        // TIME ZONE LOCAL is the default, the other LOCAL is how long the value holds.
-        boolean isLocal = context.getChild(1).getText().equalsIgnoreCase("local");
         return new Statement.SetVariable(
                 variable, isDefault ? Optional.empty() : Optional.of(value.toString()), isLocal);
     }

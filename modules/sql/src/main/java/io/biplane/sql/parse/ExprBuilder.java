@@ -32,6 +32,10 @@ final class ExprBuilder {
         return literals.placeholderCount();
     }
 
+    Expr.Placeholder placeholder(Token token) {
+        return literals.placeholder(token, token.getStartIndex() + 1);
+    }
+
     /** Builds the queries within expressions, and whole ones. */
     QueryBuilder queries() {
         return queries;
@@ -157,8 +161,21 @@ final class ExprBuilder {
                     suffix.likeAny().quantified(),
                     position);
         }
-        return new Expr.Like(
-                operand, concat(suffix.concat(0)), suffix.ILIKE() != null, isNegated, position);
+        List<Expr> parts = suffix.concat().stream().map(this::concat).toList();
+        // As in PostgreSQL, a function rewrites the pattern for a plain operator.
+        if (suffix.SIMILAR() != null) {
+            Expr pattern =
+                    new Expr.FunctionCall("similar_to_escape", parts, false, false, position);
+            return new Expr.Binary(
+                    isNegated ? BinaryOperator.NOT_MATCH : BinaryOperator.MATCH,
+                    operand,
+                    pattern,
+                    position);
+        }
+        Expr pattern = suffix.ESCAPE() == null
+                ? parts.getFirst()
+                : new Expr.FunctionCall("like_escape", parts, false, false, position);
+        return new Expr.Like(operand, pattern, suffix.ILIKE() != null, isNegated, position);
     }
 
     private Expr concat(BiplaneSqlParser.ConcatContext context) {
@@ -277,10 +294,14 @@ final class ExprBuilder {
             if (context.getChild(i) instanceof BiplaneSqlParser.FieldContext field) {
                 operand =
                         new Expr.Field(operand, Names.text(field.anyName()), Names.position(field));
-            } else {
-                BiplaneSqlParser.ExprContext index =
-                        ((BiplaneSqlParser.SubscriptContext) context.getChild(i)).expr();
-                operand = new Expr.Subscript(operand, expr(index), Names.position(index));
+            } else if (context.getChild(i) instanceof BiplaneSqlParser.SubscriptContext index) {
+                operand = index.COLON() == null
+                        ? new Expr.Subscript(operand, expr(index.low), Names.position(index.low))
+                        : new Expr.Slice(
+                                operand,
+                                optional(index.low),
+                                optional(index.high),
+                                Names.position(index));
             }
         }
         return operand;
@@ -346,11 +367,9 @@ final class ExprBuilder {
     }
 
     private Expr clock(BiplaneSqlParser.ClockFunctionContext context, int position) {
-        if (context.CURRENT_TIME() != null) {
-            throw Unsupported.TYPE.at(position, "timetz").toException();
-        }
-        String type = context.LOCALTIME() != null ? "time" : "timestamp";
-        Expr call = new Expr.FunctionCall("local" + type, List.of(), false, false, position);
+        String type = context.LOCALTIMESTAMP() != null ? "timestamp" : "time";
+        String name = context.CURRENT_TIME() != null ? "current_time" : "local" + type;
+        Expr call = new Expr.FunctionCall(name, List.of(), false, false, position);
         if (context.precision == null) {
             return call;
         }
@@ -362,9 +381,23 @@ final class ExprBuilder {
         BiplaneSqlParser.FunctionCallContext called = context.functionCall();
         Expr.FunctionCall call = call(called);
         Optional<Expr> filter = queries.where(context.where());
-        Expr whole = called.orderItem().isEmpty() && filter.isEmpty()
+        List<BiplaneSqlParser.OrderItemContext> order = called.orderItem();
+        if (Expr.Aggregated.WITHIN_GROUP.contains(call.name())) {
+            if (context.withinGroup() == null || !order.isEmpty()) {
+                throw new SqlException(
+                        SqlState.WRONG_OBJECT_TYPE,
+                        "WITHIN GROUP is required for ordered-set aggregate " + call.name(),
+                        call.position());
+            }
+            order = context.withinGroup().orderItem();
+        } else if (context.withinGroup() != null) {
+            throw Unsupported.WITHIN_GROUP
+                    .at(Names.position(context.withinGroup()), call.name())
+                    .toException();
+        }
+        Expr whole = order.isEmpty() && filter.isEmpty()
                 ? call
-                : new Expr.Aggregated(call, queries.sorts(called.orderItem()), filter);
+                : new Expr.Aggregated(call, queries.sorts(order), filter);
         if (context.OVER() != null) {
             return new WindowBuilder(this).over(whole, context);
         }
@@ -389,6 +422,9 @@ final class ExprBuilder {
         String name = function.name().isEmpty() || function.CURRENT_SCHEMA() != null
                 ? Names.text(function)
                 : Names.dotted(function.name());
+        if (context.PLACING() != null && !name.equals("overlay")) {
+            throw SqlParser.syntaxError(context.PLACING().getSymbol());
+        }
         return new Expr.FunctionCall(
                 name.startsWith("pg_catalog.") ? name.substring("pg_catalog.".length()) : name,
                 exprs(context.expr()),

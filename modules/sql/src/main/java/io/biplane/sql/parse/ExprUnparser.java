@@ -22,6 +22,7 @@ final class ExprUnparser {
             "current_catalog",
             "current_date",
             "current_role",
+            "current_time",
             "current_timestamp",
             "current_user",
             "localtime",
@@ -32,7 +33,7 @@ final class ExprUnparser {
     private static final List<String> UNQUOTED = List.of(
             ("constraints day extension hash hour indexes interval inverted invisible keys minute month"
                             + " second stored until visibility visible year failure global goal locality"
-                            + " region regional regions secondary survival survive")
+                            + " region regional regions secondary survival survive escape placing similar within")
                     .split(" "));
 
     private ExprUnparser() {}
@@ -113,6 +114,10 @@ final class ExprUnparser {
                         + Unparser.list(row.items(), ExprUnparser::unparse) + ")";
             case Expr.Subscript subscript ->
                 "(" + unparse(subscript.array()) + ")[" + unparse(subscript.index()) + "]";
+            case Expr.Slice slice ->
+                "(" + unparse(slice.array()) + ")["
+                        + slice.low().map(ExprUnparser::unparse).orElse("") + ":"
+                        + slice.high().map(ExprUnparser::unparse).orElse("") + "]";
             case Expr.Field field ->
                 "(" + unparse(field.record()) + ")." + Unparser.name(field.name());
             case Expr.Cast cast
@@ -161,7 +166,9 @@ final class ExprUnparser {
 
     private static String aggregated(Expr.Aggregated aggregated) {
         String call = call(aggregated.call());
-        String ordered = call.substring(0, call.length() - 1) + order(aggregated.order()) + ")";
+        String ordered = aggregated.isWithinGroup()
+                ? call + " WITHIN GROUP (" + order(aggregated.order()).strip() + ")"
+                : call.substring(0, call.length() - 1) + order(aggregated.order()) + ")";
         return ordered
                 + aggregated
                         .filter()

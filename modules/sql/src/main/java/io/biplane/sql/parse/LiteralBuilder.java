@@ -47,7 +47,7 @@ final class LiteralBuilder {
         return Integer.parseInt(text);
     }
 
-    private Expr placeholder(Token token, int position) {
+    Expr.Placeholder placeholder(Token token, int position) {
         String digits = token.getText().substring(1);
         int number = digits.length() > 5 ? Integer.MAX_VALUE : Integer.parseInt(digits);
         if (number < 1 || number > PLACEHOLDER_MAX) {

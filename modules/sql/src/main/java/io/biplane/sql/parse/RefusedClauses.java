@@ -54,6 +54,9 @@ final class RefusedClauses implements ParseTreeListener {
     public void enterEveryRule(ParserRuleContext context) {
         if (context instanceof BiplaneSqlParser.FunctionNameContext) {
             String name = context.getStop().getText().toLowerCase(Locale.ROOT);
+            if (name.startsWith("jsonb_path_")) {
+                throw Unsupported.JSON_PATH.at(Names.position(context)).toException();
+            }
             if (FULL_TEXT.contains(name) || name.equals("rehome_row")) {
                 throw (FULL_TEXT.contains(name) ? Unsupported.FULL_TEXT : Unsupported.REHOMING)
                         .at(Names.position(context))

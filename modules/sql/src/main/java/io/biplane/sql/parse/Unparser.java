@@ -210,6 +210,9 @@ public final class Unparser {
                         ? "RESET " + variable
                         : "SET " + (set.isLocal() ? "LOCAL " : "") + variable + " = " + value;
             }
+            case Statement.SetFromParameter set ->
+                "SET " + (set.isLocal() ? "LOCAL " : "") + dotted(set.variable().text()) + " = $"
+                        + set.number();
             case Statement.ResetAll _ -> "RESET ALL";
             case Statement.SetTransaction set ->
                 (set.isForSession()

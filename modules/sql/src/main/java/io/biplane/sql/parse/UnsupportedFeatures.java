@@ -60,7 +60,6 @@ final class UnsupportedFeatures {
             new Feature(Unsupported.GROUPING_SETS, " (grouping) sets \\( "),
             new Feature(Unsupported.GROUPING_SETS, " (?:by|,) (rollup|cube) \\( "),
             new Feature(Unsupported.GROUPING_SETS, " group by (\\() \\) "),
-            new Feature(Unsupported.WITHIN_GROUP, "\\) (within) group \\( "),
             new Feature(
                     Unsupported.SUPER_REGION,
                     "^(?:alter database \\S+ \\S+|show) (super) regions? "),
@@ -87,8 +86,8 @@ final class UnsupportedFeatures {
                     "create all (external) ",
                     "\\) \\. (\\*) ",
                     "(?:inner|left|right|full|outer) (hash|merge|lookup|inverted|straight) join ",
-                    "(similar) to _ ",
-                    "_ (escape) _ ",
+                    "\\( \\S+ (similar) \\S+ escape ",
+                    "^set cluster setting .*? (\\$\\d+) ",
                     "unique (without index) ",
                     "(?:to|by|for|role|user) (current_user|session_user) ",
                     "(?<=^)table (\\() ",

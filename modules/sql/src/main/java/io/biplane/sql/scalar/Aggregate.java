@@ -39,7 +39,7 @@ public record Aggregate(
 
     /** Whether the result depends on the order of the rows. */
     public boolean isOrdered() {
-        return signature.name().equals("array_agg")
+        return signature.name().startsWith("array_")
                 || signature.name().equals("string_agg")
                 || signature.name().startsWith("json");
     }

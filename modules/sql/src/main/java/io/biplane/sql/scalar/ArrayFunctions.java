@@ -9,21 +9,28 @@ import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.array.SqlArray;
+import io.biplane.sql.types.registry.Types;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Functions of arrays of any kind. Source: PostgreSQL 15 manual §9.19. */
 public final class ArrayFunctions {
     /** All names, in order, for documentation. */
     public static final List<String> NAMES = List.of(
             "array_append",
+            "array_cat",
             "array_length",
             "array_lower",
             "array_position",
+            "array_positions",
+            "array_prepend",
             "array_remove",
+            "array_replace",
             "array_to_string",
             "array_upper",
             "cardinality");
@@ -46,11 +53,17 @@ public final class ArrayFunctions {
                 return joined.toString();
             });
 
+    /** The name of {@code array[low:high]}. */
+    public static final String SLICE = "slice";
+
     private static final ClusterVersion POSITION_FROM = new ClusterVersion(24, 1);
 
     private ArrayFunctions() {}
 
-    /** The function called {@code name} over {@code arguments}; empty if it takes others. */
+    /**
+     * The function called {@code name} over {@code arguments}, of which the array is the first,
+     * also for {@code array_prepend}. Empty if it takes others.
+     */
     public static Optional<Function> find(String name, List<SqlType> arguments) {
         Optional<Kind> element =
                 arguments.isEmpty() ? Optional.empty() : arguments.get(0).kind().element();
@@ -78,16 +91,21 @@ public final class ArrayFunctions {
                         ? Optional.of(Function.strict(name, kinds, SqlType.INT8, a -> bound(a, 1)))
                         : Optional.empty();
             case "array_append" ->
-                arguments.size() == 2
-                        ? Optional.of(Function.lenient(
-                                name, kinds, arguments.get(0).base(), ArrayFunctions::appended))
-                        : Optional.empty();
+                lenient(name, kinds, 2, a -> joined(a[0], new SqlArray(List.of(a[1]))));
+            case "array_prepend" ->
+                lenient(name, kinds, 2, a -> joined(new SqlArray(List.of(a[1])), a[0]));
+            case "array_cat" -> lenient(name, kinds, 2, a -> joined(a[0], a[1]));
+            case "array_replace" -> lenient(name, kinds, 3, ArrayFunctions::replaced);
+            case SLICE -> lenient(name, kinds, 3, ArrayFunctions::slice);
+            case "array_positions" ->
+                Optional.of(Function.lenient(
+                                name,
+                                kinds,
+                                SqlType.of(Types.arrayOf(Kind.INT8).orElseThrow()),
+                                ArrayFunctions::positions))
+                        .filter(_ -> kinds.size() == 2);
             case "array_position" -> position(kinds);
-            case "array_remove" ->
-                arguments.size() == 2
-                        ? Optional.of(Function.lenient(
-                                name, kinds, arguments.get(0).base(), ArrayFunctions::without))
-                        : Optional.empty();
+            case "array_remove" -> lenient(name, kinds, 2, ArrayFunctions::without);
             case "array_to_string" ->
                 arguments.size() == 2 || arguments.size() == 3
                         ? Optional.of(text(name, kinds, element.get()))
@@ -133,11 +151,51 @@ public final class ArrayFunctions {
         return ((SqlArray) arguments[0]).elements();
     }
 
-    private static Object appended(Object[] arguments) {
-        List<Object> all =
-                new ArrayList<>(arguments[0] == Null.NULL ? List.of() : elements(arguments));
-        all.add(arguments[1]);
-        return new SqlArray(all);
+    /** One that returns an array like its first argument. */
+    private static Optional<Function> lenient(
+            String name, List<Kind> kinds, int count, Function.Body body) {
+        return Optional.of(Function.lenient(name, kinds, SqlType.of(kinds.getFirst()), body))
+                .filter(_ -> kinds.size() == count);
+    }
+
+    /** A NULL array counts as empty, unless both are. */
+    private static Object joined(Object left, Object right) {
+        if (!(left instanceof SqlArray first && right instanceof SqlArray second)) {
+            return left == Null.NULL ? right : left;
+        }
+        DataErrors.checkLength(
+                (long) first.elements().size() + second.elements().size());
+        return new SqlArray(Stream.concat(first.elements().stream(), second.elements().stream())
+                .toList());
+    }
+
+    private static Object positions(Object[] arguments) {
+        Object wanted = Datums.hashable(arguments[1]);
+        return arguments[0] instanceof SqlArray(List<Object> elements)
+                ? new SqlArray(IntStream.range(0, elements.size())
+                        .filter(i -> Datums.hashable(elements.get(i)).equals(wanted))
+                        .<Object>mapToObj(i -> i + 1L)
+                        .toList())
+                : Null.NULL;
+    }
+
+    private static Object replaced(Object[] arguments) {
+        Object wanted = Datums.hashable(arguments[1]);
+        return arguments[0] instanceof SqlArray(List<Object> elements)
+                ? new SqlArray(elements.stream()
+                        .map(value -> Datums.hashable(value).equals(wanted) ? arguments[2] : value)
+                        .toList())
+                : Null.NULL;
+    }
+
+    private static Object slice(Object[] arguments) {
+        if (!(arguments[0] instanceof SqlArray(List<Object> elements)
+                && arguments[1] instanceof Long low
+                && arguments[2] instanceof Long high)) {
+            return Null.NULL;
+        }
+        int from = Math.clamp(low, 1, elements.size() + 1) - 1;
+        return new SqlArray(elements.subList(from, Math.clamp(high, from, elements.size())));
     }
 
     /** Arrays have one dimension; an empty one has none. */

@@ -7,6 +7,7 @@ import io.biplane.sql.types.Bytes;
 import io.biplane.sql.types.Datums;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
+import io.biplane.sql.types.OperatorSignature;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.registry.Types;
 
@@ -43,6 +44,9 @@ public final class Builtins {
                         TimeFunctions.all(),
                         JsonFunctions.all(),
                         KeyFunctions.all(),
+                        MathFunctions.all(),
+                        InetFunctions.all(),
+                        PatternEscapes.all(),
                         VolatileFunctions.all())
                 .flatMap(List::stream)
                 .forEach(Builtins::add);
@@ -81,6 +85,8 @@ public final class Builtins {
         List<Kind> two = List.of(Kind.STRING, Kind.STRING);
         add("length", SqlType.INT8, one, a -> (long) codePoints(a[0]));
         add("char_length", SqlType.INT8, one, a -> (long) codePoints(a[0]));
+        add("character_length", SqlType.INT8, one, a -> (long) codePoints(a[0]));
+        add("bit_length", SqlType.INT8, one, a -> (long) Byte.SIZE * utf8(a[0]).length);
         add("octet_length", SqlType.INT8, one, a -> (long) utf8(a[0]).length);
         add("upper", SqlType.STRING, one, a -> mapped(string(a[0]), Character::toUpperCase));
         add("lower", SqlType.STRING, one, a -> lower(string(a[0])));
@@ -155,6 +161,16 @@ public final class Builtins {
                 SqlType.STRING,
                 padding,
                 a -> pad(string(a[0]), (Long) a[1], string(a[2]), false));
+        add(
+                "overlay",
+                SqlType.STRING,
+                List.of(Kind.STRING, Kind.STRING, Kind.INT8),
+                a -> overlay(string(a[0]), string(a[1]), (Long) a[2], codePoints(a[1])));
+        add(
+                "overlay",
+                SqlType.STRING,
+                List.of(Kind.STRING, Kind.STRING, Kind.INT8, Kind.INT8),
+                a -> overlay(string(a[0]), string(a[1]), (Long) a[2], (Long) a[3]));
         List<Kind> three = List.of(Kind.STRING, Kind.STRING, Kind.STRING);
         add(
                 "replace",
@@ -199,15 +215,26 @@ public final class Builtins {
                 SqlType.DECIMAL,
                 List.of(Kind.DECIMAL, Kind.INT8),
                 a -> round(a[0], (Long) a[1], RoundingMode.HALF_UP));
-        add(
-                "mod",
-                SqlType.INT8,
-                List.of(Kind.INT8, Kind.INT8),
-                a -> modulo((Long) a[0], (Long) a[1]));
-        add("sqrt", SqlType.FLOAT8, real, a -> squareRoot((Double) a[0]));
+        add("ceiling", SqlType.FLOAT8, real, a -> Math.ceil((Double) a[0]));
+        add("ceiling", SqlType.DECIMAL, decimal, a -> round(a[0], 0, RoundingMode.CEILING));
+        for (Kind kind : List.of(Kind.INT8, Kind.DECIMAL, Kind.FLOAT8)) {
+            ofOperator("mod", "%", kind);
+            ofOperator("div", "//", kind);
+        }
+    }
+
+    private static void ofOperator(String name, String symbol, Kind kind) {
+        OperatorSignature.Body body =
+                Types.infix(symbol, kind, kind).orElseThrow().body();
+        add(name, SqlType.of(kind), List.of(kind, kind), a -> body.apply(a[0], a[1]));
     }
 
     private static void bytes() {
+        add(
+                "bit_length",
+                SqlType.INT8,
+                List.of(Kind.BYTES),
+                a -> (long) Byte.SIZE * ((Bytes) a[0]).array().length);
         add("length", SqlType.INT8, List.of(Kind.BYTES), a -> (long) ((Bytes) a[0]).array().length);
         add("octet_length", SqlType.INT8, List.of(Kind.BYTES), a ->
                 (long) ((Bytes) a[0]).array().length);
@@ -318,6 +345,18 @@ public final class Builtins {
         return text.substring(text.offsetByCodePoints(0, from), text.offsetByCodePoints(0, to));
     }
 
+    private static String overlay(String text, String by, long start, long length) {
+        if (start < 1) {
+            throw new SqlException(
+                    SqlState.SUBSTRING_ERROR,
+                    "non-positive substring length not allowed: " + start);
+        }
+        DataErrors.checkLength((long) text.length() + by.length());
+        long rest = Math.min(start, Integer.MAX_VALUE)
+                + Math.clamp(length, Integer.MIN_VALUE, Integer.MAX_VALUE);
+        return substring(text, 1, start - 1) + by + substring(text, rest, Long.MAX_VALUE);
+    }
+
     /** A negative count leaves out as many at the other end. */
     private static String left(String text, long count) {
         long kept = count < 0 ? Math.max(0, codePoints(text) + count) : count;
@@ -388,21 +427,5 @@ public final class Builtins {
         int scale = (int) Math.max(-2_000, Math.min(2_000, digits));
         BigDecimal rounded = value.setScale(scale, mode);
         return scale < 0 ? rounded.setScale(0) : rounded;
-    }
-
-    private static Long modulo(long left, long right) {
-        if (right == 0) {
-            throw DataErrors.divisionByZero();
-        }
-        return left % right;
-    }
-
-    private static Double squareRoot(double value) {
-        if (value < 0) {
-            throw new SqlException(
-                    SqlState.INVALID_PARAMETER_VALUE,
-                    "cannot take square root of a negative number");
-        }
-        return StrictMath.sqrt(value);
     }
 }

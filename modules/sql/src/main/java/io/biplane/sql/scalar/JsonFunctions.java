@@ -3,6 +3,7 @@ package io.biplane.sql.scalar;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.json.JsonOperators;
+import io.biplane.sql.types.json.JsonOperators.Edit;
 import io.biplane.sql.types.json.JsonValues;
 import io.biplane.sql.types.registry.Types;
 import io.biplane.sql.types.style.TextStyle;
@@ -42,8 +43,8 @@ public final class JsonFunctions {
     /** Those with fixed parameters. */
     static List<Function> all() {
         List<Kind> one = List.of(JSONB.kind());
-        List<Kind> set = List.of(
-                JSONB.kind(), Types.arrayOf(Kind.STRING).orElseThrow(), JSONB.kind(), Kind.BOOL);
+        Kind texts = Types.arrayOf(Kind.STRING).orElseThrow();
+        List<Kind> set = List.of(JSONB.kind(), texts, JSONB.kind(), Kind.BOOL);
         List<Function> all = new ArrayList<>();
         for (String type : List.of("json", "jsonb")) {
             all.add(Function.strict(
@@ -51,15 +52,41 @@ public final class JsonFunctions {
             all.add(Function.strict(
                     type + "_array_length", one, SqlType.INT8, a -> JsonValues.length(a[0])));
             all.add(Function.strict(
-                    type + "_set",
-                    set.subList(0, 3),
-                    JSONB,
-                    a -> JsonOperators.set(a[0], a[1], a[2], true)));
+                    type + "_pretty", one, SqlType.STRING, a -> JsonValues.pretty(a[0])));
             all.add(Function.strict(
-                    type + "_set",
-                    set,
+                    type + "_strip_nulls", one, JSONB, a -> JsonValues.withoutNulls(a[0])));
+            all.add(Function.strict(type + "_object", List.of(texts), JSONB, JsonValues::ofTexts));
+            all.add(Function.strict(
+                    type + "_object", List.of(texts, texts), JSONB, JsonValues::ofTexts));
+            all.add(Function.strict(
+                    type + "_remove_path",
+                    set.subList(0, 2),
                     JSONB,
-                    a -> JsonOperators.set(a[0], a[1], a[2], (Boolean) a[3])));
+                    a -> JsonOperators.edit(a[0], a[1], Edit.REMOVE, a[0])));
+            for (List<Kind> kinds : List.of(set.subList(0, 3), set)) {
+                all.add(Function.strict(
+                        type + "_set",
+                        kinds,
+                        JSONB,
+                        a -> JsonOperators.edit(
+                                a[0],
+                                a[1],
+                                a.length == 3 || (Boolean) a[3]
+                                        ? Edit.REPLACE_OR_ADD
+                                        : Edit.REPLACE,
+                                a[2])));
+                all.add(Function.strict(
+                        type + "_insert",
+                        kinds,
+                        JSONB,
+                        a -> JsonOperators.edit(
+                                a[0],
+                                a[1],
+                                a.length > 3 && (Boolean) a[3]
+                                        ? Edit.INSERT_AFTER
+                                        : Edit.INSERT_BEFORE,
+                                a[2])));
+            }
         }
         return all;
     }

@@ -4,11 +4,14 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
+import io.biplane.sql.types.OperatorSignature;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.array.RecordValue;
 import io.biplane.sql.types.array.SqlArray;
 import io.biplane.sql.types.json.JsonOperators;
 import io.biplane.sql.types.registry.Types;
+import io.biplane.sql.types.time.Interval;
+import io.biplane.sql.types.time.IntervalKind;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,6 +22,7 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A function whose result is rows, for FROM. Two are equal if they have the same signature.
@@ -58,10 +62,24 @@ public record SetFunction(
                 series,
                 List.of(
                         new SetFunction(series, two, one, a -> series(a[0], a[1], 1L)),
-                        new SetFunction(series, three, one, a -> series(a[0], a[1], a[2]))));
+                        new SetFunction(series, three, one, a -> series(a[0], a[1], a[2])),
+                        timeSeries(SqlType.TIMESTAMP),
+                        timeSeries(SqlType.TIMESTAMPTZ)));
         for (String type : List.of("json", "jsonb")) {
             jsonElements(type + "_array_elements", JsonFunctions.JSONB);
             jsonElements(type + "_array_elements_text", SqlType.STRING);
+            jsonMembers(type + "_each", JsonFunctions.JSONB);
+            jsonMembers(type + "_each_text", SqlType.STRING);
+            String keys = type + "_object_keys";
+            BY_NAME.put(
+                    keys,
+                    List.of(new SetFunction(
+                            keys,
+                            List.of(JsonFunctions.JSONB),
+                            List.of(SqlType.STRING),
+                            a -> JsonOperators.membersOf(a[0], false)
+                                    .map(member -> new Object[] {member[0]})
+                                    .iterator())));
         }
         KEYWORD_CATEGORIES.put("U", "unreserved");
         KEYWORD_CATEGORIES.put("C", "unreserved (cannot be function or type name)");
@@ -179,6 +197,47 @@ public record SetFunction(
                                 .iterator())));
     }
 
+    private static void jsonMembers(String name, SqlType type) {
+        BY_NAME.put(
+                name,
+                List.of(new SetFunction(
+                        name,
+                        List.of(JsonFunctions.JSONB),
+                        List.of(SqlType.STRING, type),
+                        List.of("key", "value"),
+                        a -> JsonOperators.membersOf(a[0], type.equals(SqlType.STRING))
+                                .iterator())));
+    }
+
+    /** Each step is added to the value before it. Days and months are those of UTC. */
+    private static SetFunction timeSeries(SqlType type) {
+        OperatorSignature.Body plus = Types.infix("+", Kind.TIMESTAMP, IntervalKind.INTERVAL)
+                .orElseThrow()
+                .body();
+        return new SetFunction(
+                "generate_series",
+                List.of(type, type, SqlType.of(IntervalKind.INTERVAL)),
+                List.of(type),
+                a -> {
+                    int direction = ((Interval) a[2]).compareTo(new Interval(0, 0, 0));
+                    if (direction == 0) {
+                        throw zeroStep();
+                    }
+                    return Stream.iterate(
+                                    a[0],
+                                    time -> direction > 0
+                                            ? (Long) time <= (Long) a[1]
+                                            : (Long) time >= (Long) a[1],
+                                    time -> plus.apply(time, a[2]))
+                            .map(time -> new Object[] {time})
+                            .iterator();
+                });
+    }
+
+    private static SqlException zeroStep() {
+        return new SqlException(SqlState.INVALID_PARAMETER_VALUE, "step size cannot equal zero");
+    }
+
     /** Each element, a number, with its place. Source: PostgreSQL's {@code information_schema}. */
     private static Optional<SetFunction> expand(SqlType array) {
         return array.kind()
@@ -258,7 +317,7 @@ public record SetFunction(
 
     private static Iterator<Object[]> series(Object start, Object stop, Object step) {
         if ((Long) step == 0) {
-            throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, "step size cannot equal zero");
+            throw zeroStep();
         }
         return new Series((Long) start, (Long) stop, (Long) step);
     }

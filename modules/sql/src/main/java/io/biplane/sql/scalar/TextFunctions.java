@@ -18,7 +18,9 @@ import org.jspecify.annotations.NullMarked;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.PrimitiveIterator;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.function.LongConsumer;
 
 /** Functions that split, join and rewrite text. Source: PostgreSQL 15 manual §9.4. */
@@ -37,7 +39,20 @@ final class TextFunctions {
                 (String) a[2],
                 a.length > 3 ? (String) a[3] : "",
                 steps);
+        Function.Metered extract = (a, steps) ->
+                extract(last.compiled((String) a[1], Pattern.DOTALL).matcher((String) a[0], steps));
         return List.of(
+                Function.strict("ascii", List.of(text), SqlType.INT8, a ->
+                        (long) ((String) a[0]).codePoints().findFirst().orElse(0)),
+                of("chr", List.of(Kind.INT8), a -> character((Long) a[0])),
+                of("initcap", List.of(text), a -> capitalized((String) a[0])),
+                of(
+                        "translate",
+                        List.of(text, text, text),
+                        a -> translated((String) a[0], (String) a[1], (String) a[2])),
+                of("to_hex", List.of(Kind.INT8), a -> Long.toHexString((Long) a[0])),
+                of("regexp_extract", List.of(text, text), extract),
+                of("substring", List.of(text, text), extract),
                 of(
                         "split_part",
                         List.of(text, text, Kind.INT8),
@@ -55,6 +70,47 @@ final class TextFunctions {
 
     private static Function of(String name, List<Kind> kinds, Function.Body body) {
         return Function.strict(name, kinds, SqlType.STRING, body);
+    }
+
+    private static String character(long point) {
+        if (point < 1
+                || point > Character.MAX_CODE_POINT
+                || Character.getType((int) point) == Character.SURROGATE) {
+            throw new SqlException(
+                    SqlState.INVALID_PARAMETER_VALUE, "no character has the code point " + point);
+        }
+        return Character.toString((int) point);
+    }
+
+    /** A word is a run of letters and digits. */
+    private static String capitalized(String text) {
+        int[] points = text.codePoints().toArray();
+        for (int i = 0; i < points.length; i++) {
+            boolean isInWord = i > 0 && Character.isLetterOrDigit(points[i - 1]);
+            points[i] =
+                    isInWord ? Character.toLowerCase(points[i]) : Character.toUpperCase(points[i]);
+        }
+        return new String(points, 0, points.length);
+    }
+
+    /** A character of {@code from} without a counterpart in {@code to} is removed. */
+    private static String translated(String text, String from, String to) {
+        TreeMap<Integer, String> counterparts = new TreeMap<>();
+        PrimitiveIterator.OfInt next = to.codePoints().iterator();
+        from.codePoints()
+                .forEachOrdered(point -> counterparts.putIfAbsent(
+                        point, next.hasNext() ? Character.toString(next.nextInt()) : ""));
+        StringBuilder translated = new StringBuilder();
+        text.codePoints()
+                .forEachOrdered(point -> translated.append(
+                        counterparts.getOrDefault(point, Character.toString(point))));
+        return translated.toString();
+    }
+
+    /** The first group of the first match, or the match if there are no groups. */
+    private static Object extract(Matcher matcher) {
+        String found = matcher.find() ? matcher.group(Math.min(1, matcher.groupCount())) : null;
+        return found == null ? Null.NULL : found;
     }
 
     /** A negative number counts from the end. */

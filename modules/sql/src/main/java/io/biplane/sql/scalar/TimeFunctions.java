@@ -10,6 +10,7 @@ import io.biplane.sql.types.registry.Types;
 import io.biplane.sql.types.style.TimeZones;
 import io.biplane.sql.types.time.Extraction;
 import io.biplane.sql.types.time.Interval;
+import io.biplane.sql.types.time.Strftime;
 import io.biplane.sql.types.time.TimeField;
 import io.biplane.sql.types.time.TimePattern;
 import io.biplane.sql.types.time.Timestamps;
@@ -69,6 +70,11 @@ final class TimeFunctions {
                 Kind.STRING,
                 List.of(kind, Kind.STRING),
                 (a, zone) -> TimePattern.format(local(a[0], zone), (String) a[1]));
+        add(
+                "experimental_strftime",
+                Kind.STRING,
+                List.of(kind, Kind.STRING),
+                (a, zone) -> Strftime.format((Long) a[0], zone, (String) a[1]));
         add(
                 "age",
                 INTERVAL,

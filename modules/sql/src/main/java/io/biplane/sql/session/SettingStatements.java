@@ -8,6 +8,9 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.TxnPriority;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.privilege.Principal;
+import io.biplane.sql.scalar.SessionInfo;
+import io.biplane.sql.types.Kind;
+import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.variable.SessionVariables;
 import io.biplane.sql.variable.SessionVariables.Scope;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Runs SET, RESET and SHOW in all their forms, and lets a transaction's end decide on what it has
@@ -48,6 +52,35 @@ final class SettingStatements {
                                 .equals(SessionVariables.DATABASE)
                 ? set.value().map(name -> new Name(name, set.variable().position()))
                 : Optional.empty();
+    }
+
+    /** The placeholders of a SET are text, unless the client has declared them. */
+    static List<SqlType> parameterTypes(PreparedStatements.Prepared set) {
+        List<SqlType> declared = set.declared();
+        return IntStream.range(0, Math.max(set.parsed().placeholderCount(), declared.size()))
+                .mapToObj(i -> i < declared.size() && declared.get(i).kind() != Kind.UNKNOWN
+                        ? declared.get(i)
+                        : SqlType.STRING)
+                .toList();
+    }
+
+    static Statement.SetVariable withValue(
+            Statement.SetFromParameter set,
+            PreparedStatements.Prepared prepared,
+            List<?> parameters) {
+        List<SqlType> types = parameterTypes(prepared);
+        Object value =
+                ParameterValues.convert(parameters, types, SessionInfo.NONE)[set.number() - 1];
+        if (value == Null.NULL) {
+            throw new SqlException(
+                    SqlState.INVALID_PARAMETER_VALUE,
+                    "parameter \"" + set.variable().text() + "\" cannot be set to NULL",
+                    set.variable().position());
+        }
+        return new Statement.SetVariable(
+                set.variable(),
+                Optional.of(types.get(set.number() - 1).kind().toText(value)),
+                set.isLocal());
     }
 
     StatementResult set(Statement.Setting statement, WorkCounters work) {

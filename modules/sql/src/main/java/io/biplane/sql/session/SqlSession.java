@@ -190,6 +190,9 @@ public final class SqlSession {
             case Statement.ShowVariable show ->
                 Promise.ready(
                         StatementRunner.described(SettingStatements.show(show, variables, work)));
+            case Statement.SetFromParameter _ ->
+                Promise.ready(new StatementDescription(
+                        SettingStatements.parameterTypes(prepared), List.of()));
             case Statement.ShowStatus show ->
                 Promise.ready(StatementRunner.described(settings.show(show, work)));
             case Statement.Execute execute -> {
@@ -555,6 +558,8 @@ public final class SqlSession {
             }
             case Statement.Discard discard -> Promise.ready(discard(discard, work));
             case Statement.Setting setting -> set(setting, work);
+            case Statement.SetFromParameter set ->
+                set(SettingStatements.withValue(set, current, parameters), work);
             case Statement.ShowVariable show ->
                 Promise.ready(SettingStatements.show(show, variables, work));
             case Statement.ShowStatus show -> Promise.ready(settings.show(show, work));
@@ -716,6 +721,7 @@ public final class SqlSession {
                     Statement.Commit _,
                     Statement.Savepoint _,
                     Statement.Setting _,
+                    Statement.SetFromParameter _,
                     Statement.ShowVariable _,
                     Statement.Execute _,
                     Statement.Explain _,

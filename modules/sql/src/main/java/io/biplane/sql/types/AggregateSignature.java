@@ -1,6 +1,8 @@
 package io.biplane.sql.types;
 
 import java.math.BigDecimal;
+import java.util.function.BinaryOperator;
+import java.util.function.LongBinaryOperator;
 import java.util.function.Supplier;
 
 /**
@@ -35,7 +37,21 @@ public record AggregateSignature(
 
     /** Minimum (sign -1) or maximum (sign 1): of any kind. */
     public static AggregateSignature extreme(String name, Kind operand, int sign) {
-        return new AggregateSignature(name, operand, operand, () -> new Extreme(operand, sign));
+        return new AggregateSignature(
+                name,
+                operand,
+                operand,
+                () -> new Fold(
+                        (best, value) -> operand.compare(value, best) * sign > 0 ? value : best));
+    }
+
+    /** Of integers, by an associative operator. */
+    static AggregateSignature fold(String name, Kind operand, LongBinaryOperator step) {
+        return new AggregateSignature(
+                name,
+                operand,
+                Kind.INT8,
+                () -> new Fold((a, b) -> step.applyAsLong((Long) a, (Long) b)));
     }
 
     /** Sum or average of integers and decimals, exact. */
@@ -88,34 +104,28 @@ public record AggregateSignature(
         }
     }
 
-    /**
-     * The least value of a group (sign -1) or the greatest (sign 1): {@code min} and {@code max}.
-     */
-    private static final class Extreme implements Accumulator {
-        private final Kind kind;
-        private final int sign;
-        private Object best = Null.NULL;
+    /** Combines each value with the result so far, which begins as the first value. */
+    private static final class Fold implements Accumulator {
+        private final BinaryOperator<Object> step;
+        private Object result = Null.NULL;
 
-        Extreme(Kind kind, int sign) {
-            this.kind = kind;
-            this.sign = sign;
+        Fold(BinaryOperator<Object> step) {
+            this.step = step;
         }
 
         @Override
         public void add(Object value) {
-            if (best == Null.NULL || kind.compare(value, best) * sign > 0) {
-                best = value;
-            }
+            result = result == Null.NULL ? value : step.apply(result, value);
         }
 
         @Override
         public Object result() {
-            return best;
+            return result;
         }
 
         @Override
         public Object[] partial() {
-            return new Object[] {best};
+            return new Object[] {result};
         }
 
         @Override

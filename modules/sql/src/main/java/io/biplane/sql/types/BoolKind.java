@@ -97,6 +97,7 @@ final class BoolKind extends Kind {
     public List<AggregateSignature> aggregates() {
         return List.of(
                 AggregateSignature.extreme("bool_and", this, -1),
+                AggregateSignature.extreme("every", this, -1),
                 AggregateSignature.extreme("bool_or", this, 1));
     }
 }

@@ -290,7 +290,9 @@ final class DecimalKind extends Kind {
                 infix("/", (a, b) -> quotient((BigDecimal) a, (BigDecimal) b)),
                 infix(
                         "//",
-                        (a, b) -> ((BigDecimal) a).divideToIntegralValue(nonZero((BigDecimal) b))),
+                        (a, b) -> ((BigDecimal) a)
+                                .divideToIntegralValue(nonZero((BigDecimal) b))
+                                .setScale(0, RoundingMode.UNNECESSARY)),
                 infix("%", (a, b) -> ((BigDecimal) a).remainder(nonZero((BigDecimal) b))),
                 OperatorSignature.infix("^", this, this, this, Powers::ofDecimals),
                 OperatorSignature.prefix(

@@ -198,8 +198,6 @@ final class FloatKind extends Kind {
                 infix("//", (a, b) -> truncated((Double) a / nonZero((Double) b))),
                 infix("%", (a, b) -> (Double) a % nonZero((Double) b)),
                 infix("^", (a, b) -> Powers.ofFloats((Double) a, (Double) b)),
-                OperatorSignature.infix(
-                        "^", INT8, INT8, this, (a, b) -> Powers.ofFloats((Long) a, (Long) b)),
                 OperatorSignature.prefix("-", this, this, (a, b) -> -(Double) a));
     }
 

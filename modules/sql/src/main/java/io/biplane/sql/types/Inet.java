@@ -1,6 +1,8 @@
 package io.biplane.sql.types;
 
 import io.biplane.sql.error.DataErrors;
+import io.biplane.sql.error.SqlException;
+import io.biplane.sql.error.SqlState;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -17,7 +19,7 @@ import java.util.StringJoiner;
  * it turns mapped IPv6 addresses into IPv4, and reads {@code 1.2.3} as {@code 1.2.0.3}.
  */
 @NullMarked
-record Inet(Bytes address, int prefix) {
+public record Inet(Bytes address, int prefix) {
     static final int V4_BYTES = 4;
     static final int V6_BYTES = 16;
     private static final int GROUPS = 8;
@@ -77,12 +79,12 @@ record Inet(Bytes address, int prefix) {
         return text.isEmpty() ? List.of() : List.of(text.split(":", GROUPS + 1));
     }
 
-    int bits() {
+    public int bits() {
         return address.array().length * Byte.SIZE;
     }
 
     /** Whether its network contains or equals that of {@code other}. */
-    boolean contains(Inet other) {
+    public boolean contains(Inet other) {
         return bits() == other.bits()
                 && prefix <= other.prefix
                 && new BigInteger(1, address.array())
@@ -91,8 +93,38 @@ record Inet(Bytes address, int prefix) {
                         <= bits() - prefix;
     }
 
+    /** The address whose bits of the network, or else those of the host, are set. */
+    public Inet mask(boolean isOfNetwork) {
+        byte[] bytes = new byte[address.array().length];
+        for (int i = 0; i < bytes.length; i++) {
+            bytes[i] = (byte) (isOfNetwork ? ~hostBits(i) : hostBits(i));
+        }
+        return new Inet(Bytes.wrap(bytes), bits());
+    }
+
+    public Inet broadcast() {
+        byte[] bytes = address.array().clone();
+        for (int i = 0; i < bytes.length; i++) {
+            bytes[i] = (byte) (bytes[i] | hostBits(i));
+        }
+        return new Inet(Bytes.wrap(bytes), prefix);
+    }
+
+    private int hostBits(int index) {
+        return 0xFF >> Math.clamp(prefix - (long) index * Byte.SIZE, 0, Byte.SIZE);
+    }
+
+    /** Fails with 22023. */
+    public Inet withPrefix(long length) {
+        if (length < 0 || length > bits()) {
+            throw new SqlException(
+                    SqlState.INVALID_PARAMETER_VALUE, "invalid mask length: " + length);
+        }
+        return new Inet(address, (int) length);
+    }
+
     /** The address alone. Source: RFC 5952. */
-    String host() {
+    public String host() {
         byte[] bytes = address.array();
         StringJoiner dotted = new StringJoiner(".");
         for (int i = bytes.length - V4_BYTES; i < bytes.length; i++) {

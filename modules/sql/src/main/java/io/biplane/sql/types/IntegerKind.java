@@ -109,6 +109,7 @@ final class IntegerKind extends Kind.OfLong {
                 infix("*", (a, b) -> checked(() -> Math.multiplyExact((Long) a, (Long) b))),
                 infix("//", (a, b) -> quotient((Long) a, (Long) b)),
                 infix("%", (a, b) -> (Long) a % nonZero((Long) b)),
+                infix("^", (a, b) -> Powers.ofIntegers((Long) a, (Long) b)),
                 infix("&", (a, b) -> (Long) a & (Long) b),
                 infix("|", (a, b) -> (Long) a | (Long) b),
                 infix("#", (a, b) -> (Long) a ^ (Long) b),
@@ -170,6 +171,11 @@ final class IntegerKind extends Kind.OfLong {
     public List<AggregateSignature> aggregates() {
         return List.of(
                 AggregateSignature.decimalSum(this, false),
-                AggregateSignature.decimalSum(this, true));
+                AggregateSignature.decimalSum(this, true),
+                AggregateSignature.fold(
+                        "sum_int", this, (a, b) -> checked(() -> Math.addExact(a, b))),
+                AggregateSignature.fold("bit_and", this, (a, b) -> a & b),
+                AggregateSignature.fold("bit_or", this, (a, b) -> a | b),
+                AggregateSignature.fold("xor_agg", this, (a, b) -> a ^ b));
     }
 }

@@ -11,10 +11,11 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 
 /**
- * The operator {@code ^}. Source of the errors and scales: PostgreSQL 15's {@code numeric_power}.
+ * The operator {@code ^}, and the exponentials and logarithms of decimals. Source of the errors and
+ * scales: PostgreSQL 15's {@code numeric_power}.
  */
 @NullMarked
-final class Powers {
+public final class Powers {
     /** Significant digits that a decimal result has at least. */
     private static final int DIGITS = 16;
 
@@ -28,7 +29,47 @@ final class Powers {
 
     private static final BigDecimal TWO = BigDecimal.valueOf(2);
 
+    /** For the functions, whose callers round to 20 digits. */
+    private static final MathContext WORKING = new MathContext(60);
+
     private Powers() {}
+
+    /** As in CockroachDB, the result is an integer, or fails with 22003 as for {@code 2 ^ -1}. */
+    static long ofIntegers(long base, long exponent) {
+        checkDefined(base, exponent, true);
+        if (base >= -1 && base <= 1) {
+            return exponent == 0 ? 1 : exponent % 2 == 0 ? base * base : base;
+        }
+        try {
+            return Math.powExact(base, Math.toIntExact(exponent));
+        } catch (ArithmeticException noInteger) {
+            throw DataErrors.outOfRange("integer");
+        }
+    }
+
+    /** The natural logarithm of a positive number. */
+    public static BigDecimal ln(BigDecimal x) {
+        BigDecimal excess = x.subtract(BigDecimal.ONE);
+        // So close to 1, the logarithm equals the excess in more digits than a result has.
+        return excess.signum() == 0 || excess.scale() - excess.precision() > GUARD
+                ? excess
+                : ln(x, WORKING);
+    }
+
+    public static BigDecimal exp(BigDecimal x) {
+        double weight = x.round(WORKING).doubleValue() / StrictMath.log(10);
+        if (weight > WEIGHT_MAX) {
+            throw DataErrors.outOfRange("decimal");
+        }
+        return weight < -WEIGHT_MAX ? BigDecimal.ZERO : exp(x.round(WORKING), WORKING);
+    }
+
+    public static BigDecimal cbrt(BigDecimal x) {
+        return x.signum() == 0
+                ? x
+                : exp(ln(x.abs()).divide(BigDecimal.valueOf(3), WORKING), WORKING)
+                        .multiply(BigDecimal.valueOf(x.signum()));
+    }
 
     static double ofFloats(double base, double exponent) {
         if (base == 1 || base == -1 && Double.isInfinite(exponent)) {

@@ -35,7 +35,7 @@ public final class ArrayForms {
     }
 
     /** What makes an array of its arguments. */
-    static Function literal(SqlType array) {
+    public static Function literal(SqlType array) {
         return Function.lenient(
                 "array",
                 List.of(array.kind()),

@@ -8,6 +8,7 @@ import io.biplane.sql.scalar.JsonFunctions;
 import io.biplane.sql.scalar.KeyFunctions;
 import io.biplane.sql.scalar.LikePattern;
 import io.biplane.sql.scalar.Operators;
+import io.biplane.sql.scalar.OrderedSets;
 import io.biplane.sql.scalar.RegularExpression;
 import io.biplane.sql.scalar.RowFunctions;
 import io.biplane.sql.scalar.SharedOperands;
@@ -125,6 +126,7 @@ public final class Functions {
                         .map(Builtins.Overload::function)
                         .filter(function -> function.kinds().equals(kinds))
                         .findFirst())
+                .or(() -> OrderedSets.find(name, kinds))
                 .or(() -> ArrayFunctions.find(
                         name, kinds.stream().map(SqlType::of).toList()));
     }

@@ -3,6 +3,7 @@ package io.biplane.sql.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.sql.admin.TenantIdentity;
+import io.biplane.sql.ast.Expr;
 import io.biplane.sql.fixture.LogicTest;
 import io.biplane.sql.fixture.MemoryKv;
 import io.biplane.sql.fixture.TestServer;
@@ -65,9 +66,18 @@ class DocumentationTest {
         expected.addAll(SessionFunctions.names());
         expected.addAll(SetFunction.allNames());
         expected.addAll(ArrayFunctions.NAMES);
+        expected.addAll(Expr.Aggregated.WITHIN_GROUP);
         expected.addAll(Types.aggregateNames());
         expected.addAll(List.of(
+                "array_to_json",
                 "coalesce",
+                "current_time",
+                "json_extract_path",
+                "json_extract_path_text",
+                "jsonb_extract_path",
+                "jsonb_extract_path_text",
+                "num_nonnulls",
+                "num_nulls",
                 "current_date",
                 "current_timestamp",
                 "greatest",
@@ -95,7 +105,7 @@ class DocumentationTest {
         String page = Files.readString(PAGE, StandardCharsets.UTF_8);
         String section = page.substring(page.indexOf("## Functions"));
         section = section.substring(0, section.indexOf("\n## ", 3));
-        Matcher matcher = Pattern.compile("`([a-z_0-9]+)`").matcher(section);
+        Matcher matcher = Pattern.compile("`([a-z][a-z_0-9]*)`").matcher(section);
         TreeSet<String> listed = new TreeSet<>();
         while (matcher.find()) {
             listed.add(matcher.group(1));

@@ -4,6 +4,7 @@ import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.Datums;
 import io.biplane.sql.types.Kind;
+import io.biplane.sql.types.Moments;
 import io.biplane.sql.types.Null;
 
 import org.jspecify.annotations.NullMarked;
@@ -19,7 +20,7 @@ import java.util.stream.IntStream;
  */
 @NullMarked
 public record RecordValue(List<Kind> kinds, List<Object> fields, boolean isNumbered)
-        implements Datums.Sized {
+        implements Datums.Sized, Moments.Pair {
     /** Our choice: the encoding of values between nodes is limited in depth. */
     private static final int DEPTH_MAX = 4;
 

@@ -31,6 +31,7 @@ public final class JsonOperators {
         List<OperatorSignature> all = new ArrayList<>(List.of(
                 of("#>", texts, JSONB, JsonOperators::path),
                 of("#>>", texts, Kind.STRING, (a, b) -> text(path(a, b))),
+                of("#-", texts, JSONB, (a, b) -> edit(a, b, Edit.REMOVE, Json.Absent.NULL)),
                 of("@>", JSONB, Kind.BOOL, (a, b) -> contains((Json) a, (Json) b)),
                 of("<@", JSONB, Kind.BOOL, (a, b) -> contains((Json) b, (Json) a)),
                 of("?", Kind.STRING, Kind.BOOL, JsonOperators::has),
@@ -99,8 +100,32 @@ public final class JsonOperators {
         return elements.stream().map(element -> isText ? text(element) : element);
     }
 
-    /** {@code jsonb_set}: only the last step of the path is created. */
-    public static Object set(Object json, Object path, Object value, boolean creates) {
+    /** {@code jsonb_each}, or its variant that returns texts: rows of a key and a value. */
+    public static Stream<Object[]> membersOf(Object json, boolean isText) {
+        if (!(json instanceof Json.Members object)) {
+            throw new SqlException(
+                    SqlState.INVALID_PARAMETER_VALUE, "cannot be called on a non-object");
+        }
+        return object.members().entrySet().stream()
+                .map(member -> new Object[] {
+                    member.getKey(), isText ? text(member.getValue()) : member.getValue()
+                });
+    }
+
+    /** What happens at the last step of a path. */
+    public enum Edit {
+        REPLACE,
+        REPLACE_OR_ADD,
+        INSERT_BEFORE,
+        INSERT_AFTER,
+        REMOVE
+    }
+
+    /**
+     * {@code jsonb_set}, {@code jsonb_insert} and {@code #-}: only the last step of the path is
+     * created.
+     */
+    public static Object edit(Object json, Object path, Edit edit, Object value) {
         List<Object> steps = ((SqlArray) path).elements();
         if (isScalar((Json) json)) {
             throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, "cannot set path in scalar");
@@ -112,23 +137,33 @@ public final class JsonOperators {
         }
         return steps.isEmpty()
                 ? json
-                : JsonValues.checked(replaced((Json) json, steps, (Json) value, creates));
+                : JsonValues.checked(edited((Json) json, steps, edit, (Json) value));
     }
 
-    private static Json replaced(Json json, List<Object> steps, Json value, boolean creates) {
-        if (steps.isEmpty() || isScalar(json)) {
-            return steps.isEmpty() ? value : json;
+    private static Json edited(Json json, List<Object> steps, Edit edit, Json value) {
+        if (isScalar(json)) {
+            return json;
         }
         String step = (String) steps.getFirst();
         List<Object> rest = steps.subList(1, steps.size());
-        boolean adds = creates && rest.isEmpty();
+        boolean adds = rest.isEmpty() && edit != Edit.REPLACE && edit != Edit.REMOVE;
         if (json instanceof Json.Members object) {
             TreeMap<String, Json> members = new TreeMap<>(object.members());
-            members.compute(
-                    step,
-                    (_, old) -> old != null
-                            ? replaced(old, rest, value, creates)
-                            : adds ? value : null);
+            members.compute(step, (_, old) -> {
+                if (old == null) {
+                    return adds ? value : null;
+                }
+                return !rest.isEmpty()
+                        ? edited(old, rest, edit, value)
+                        : switch (edit) {
+                            case REPLACE, REPLACE_OR_ADD -> value;
+                            case REMOVE -> null;
+                            case INSERT_BEFORE, INSERT_AFTER ->
+                                throw new SqlException(
+                                        SqlState.INVALID_PARAMETER_VALUE,
+                                        "cannot replace existing key");
+                        };
+            });
             return new Json.Members(members);
         }
         if (!INDEX.matcher(step).matches()) {
@@ -139,8 +174,15 @@ public final class JsonOperators {
         List<Json> elements = new ArrayList<>(elements(json));
         long number = Long.parseLong(step.strip());
         int index = index(number, elements);
-        if (index >= 0) {
-            elements.set(index, replaced(elements.get(index), rest, value, creates));
+        if (index >= 0 && !rest.isEmpty()) {
+            elements.set(index, edited(elements.get(index), rest, edit, value));
+        } else if (index >= 0) {
+            switch (edit) {
+                case REPLACE, REPLACE_OR_ADD -> elements.set(index, value);
+                case INSERT_BEFORE -> elements.add(index, value);
+                case INSERT_AFTER -> elements.add(index + 1, value);
+                case REMOVE -> elements.remove(index);
+            }
         } else if (adds) {
             elements.add(number < 0 ? 0 : elements.size(), value);
         }

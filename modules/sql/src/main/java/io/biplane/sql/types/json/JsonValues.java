@@ -16,6 +16,7 @@ import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
@@ -102,6 +103,53 @@ public final class JsonValues {
             members.put(key, json(keysAndValues[i + 1]));
         }
         return checked(new Json.Members(members));
+    }
+
+    /** The members of all {@code objects}; of equal keys the last one counts. */
+    public static Object merged(List<Object> objects) {
+        TreeMap<String, Json> members = new TreeMap<>(Json.KEYS);
+        objects.forEach(object -> members.putAll(((Json.Members) object).members()));
+        return checked(new Json.Members(members));
+    }
+
+    /** {@code jsonb_object}: of one array with keys and values in turn, or of one for each. */
+    public static Object ofTexts(Object[] arrays) {
+        List<Object> first = ((SqlArray) arrays[0]).elements();
+        List<Object> last = ((SqlArray) arrays[arrays.length - 1]).elements();
+        boolean isPaired = arrays.length == 1;
+        if (isPaired ? first.size() % 2 != 0 : first.size() != last.size()) {
+            throw invalid("keys and values differ in number");
+        }
+        Object[] members = new Object[first.size() * arrays.length];
+        Arrays.setAll(
+                members,
+                i -> i % 2 == 0
+                        ? first.get(i / arrays.length)
+                        : of(Kind.STRING, last.get(i / arrays.length), TextStyle.DEFAULT));
+        return object(members);
+    }
+
+    /** {@code jsonb_strip_nulls}, which leaves the nulls of arrays. */
+    public static Object withoutNulls(Object json) {
+        if (json instanceof Json.Members object) {
+            TreeMap<String, Json> members = new TreeMap<>(object.members());
+            members.values().removeIf(value -> value == Json.Absent.NULL);
+            members.replaceAll((_, value) -> (Json) withoutNulls(value));
+            return new Json.Members(members);
+        }
+        if (json instanceof Json.Array array) {
+            List<Json> elements = new ArrayList<>(array.elements());
+            elements.replaceAll(element -> (Json) withoutNulls(element));
+            return new Json.Array(elements);
+        }
+        return json;
+    }
+
+    /** {@code jsonb_pretty}. */
+    public static String pretty(Object json) {
+        StringBuilder text = new StringBuilder();
+        JsonWriter.writeIndented((Json) json, "\n", text);
+        return text.toString();
     }
 
     /** What is built must be small and flat enough to be read again once it is stored. */

@@ -1,5 +1,8 @@
 package io.biplane.sql.types.json;
 
+import io.biplane.sql.error.DataErrors;
+
+import java.util.List;
 import java.util.Locale;
 
 /** JSON values as PostgreSQL writes them: a blank behind each colon and comma. */
@@ -37,6 +40,30 @@ final class JsonWriter {
             }
             case Json.Absent _ -> text.append("null");
         }
+    }
+
+    /** One member or element a line. {@code newline} ends a line, and indents the next one. */
+    static void writeIndented(Json json, String newline, StringBuilder text) {
+        String inner = newline + "    ";
+        if (json instanceof Json.Array(List<Json> elements) && !elements.isEmpty()) {
+            text.append('[');
+            for (Json element : elements) {
+                writeIndented(element, inner, text.append(inner));
+                text.append(',');
+            }
+            text.replace(text.length() - 1, text.length(), newline + "]");
+        } else if (json instanceof Json.Members object && !object.members().isEmpty()) {
+            text.append('{');
+            object.members().forEach((key, value) -> {
+                writeString(key, text.append(inner));
+                writeIndented(value, inner, text.append(": "));
+                text.append(',');
+            });
+            text.replace(text.length() - 1, text.length(), newline + "}");
+        } else {
+            write(json, text);
+        }
+        DataErrors.checkLength(text.length());
     }
 
     private static void writeString(String value, StringBuilder text) {

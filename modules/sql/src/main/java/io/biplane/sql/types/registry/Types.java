@@ -6,17 +6,21 @@ import io.biplane.sql.types.Conversion.Context;
 import io.biplane.sql.types.InetKind;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Kind.Category;
+import io.biplane.sql.types.Moments;
 import io.biplane.sql.types.OperatorSignature;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.array.ArrayAccumulator;
 import io.biplane.sql.types.array.ArrayKind;
+import io.biplane.sql.types.array.Collected;
 import io.biplane.sql.types.array.ElementsKind;
 import io.biplane.sql.types.array.RecordKind;
+import io.biplane.sql.types.array.SqlArray;
 import io.biplane.sql.types.array.VectorKind;
 import io.biplane.sql.types.enums.EnumType;
 import io.biplane.sql.types.json.JsonAccumulator;
 import io.biplane.sql.types.json.JsonKind;
 import io.biplane.sql.types.json.JsonOperators;
+import io.biplane.sql.types.json.JsonValues;
 import io.biplane.sql.types.json.JsonbKind;
 import io.biplane.sql.types.system.ObjectNames;
 import io.biplane.sql.types.system.OidKind;
@@ -97,6 +101,19 @@ public final class Types {
     private static final TreeMap<String, TreeMap<Integer, AggregateSignature>> AGGREGATES =
             new TreeMap<>();
 
+    /** The aggregates that are made for a kind when they are asked for. */
+    private static final List<String> OF_ANY_KIND = List.of(
+            "array_agg",
+            "array_cat_agg",
+            "count",
+            "json_agg",
+            "json_object_agg",
+            "jsonb_agg",
+            "jsonb_object_agg",
+            "max",
+            "min",
+            "string_agg");
+
     static {
         for (Kind kind : ALL) {
             BY_NAME.put(kind.sqlName(), kind);
@@ -106,11 +123,9 @@ public final class Types {
                     .forEach(conversion ->
                             CONVERSIONS.put(edge(conversion.from(), conversion.to()), conversion));
             kind.operators().forEach(Types::add);
-            kind.aggregates()
-                    .forEach(signature -> AGGREGATES
-                            .computeIfAbsent(signature.name(), name -> new TreeMap<>())
-                            .put(signature.operand().oid(), signature));
+            kind.aggregates().forEach(Types::add);
         }
+        Moments.all(RecordKind.RECORD).forEach(Types::add);
         JsonOperators.all(BY_OID[Kind.STRING.arrayOid()]).forEach(Types::add);
     }
 
@@ -120,6 +135,12 @@ public final class Types {
         OPERATORS
                 .computeIfAbsent(operator.symbol(), symbol -> new ArrayList<>())
                 .add(operator);
+    }
+
+    private static void add(AggregateSignature aggregate) {
+        AGGREGATES
+                .computeIfAbsent(aggregate.name(), name -> new TreeMap<>())
+                .put(aggregate.operand().oid(), aggregate);
     }
 
     private static List<Kind> withArrays() {
@@ -281,14 +302,13 @@ public final class Types {
 
     /** Whether {@code name} is an aggregate of any kind. */
     public static boolean isAggregate(String name) {
-        return aggregateNames().contains(name);
+        return AGGREGATES.containsKey(name) || OF_ANY_KIND.contains(name);
     }
 
     /** The names of all aggregates. */
     public static TreeSet<String> aggregateNames() {
         TreeSet<String> names = new TreeSet<>(AGGREGATES.keySet());
-        names.addAll(
-                List.of("array_agg", "count", "json_agg", "jsonb_agg", "max", "min", "string_agg"));
+        names.addAll(OF_ANY_KIND);
         return names;
     }
 
@@ -312,6 +332,20 @@ public final class Types {
                         JsonbKind.JSONB,
                         () -> new JsonAccumulator(
                                 operand, !name.equals(JsonAccumulator.FILTERED))));
+            case "array_cat_agg" ->
+                operand.element()
+                        .map(_ -> new AggregateSignature(
+                                name,
+                                operand,
+                                operand,
+                                () -> new Collected(arrays -> new SqlArray(arrays.stream()
+                                        .flatMap(array -> ((SqlArray) array).elements().stream())
+                                        .toList()))));
+            // The operand is an object with a row's key and value.
+            case "json_object_agg", "jsonb_object_agg" ->
+                Optional.of(new AggregateSignature(
+                                name, operand, operand, () -> new Collected(JsonValues::merged)))
+                        .filter(_ -> operand == JsonbKind.JSONB);
             case "count" -> Optional.of(AggregateSignature.count(operand));
             case "min" -> Optional.of(AggregateSignature.extreme(name, operand, -1));
             case "max" -> Optional.of(AggregateSignature.extreme(name, operand, 1));
