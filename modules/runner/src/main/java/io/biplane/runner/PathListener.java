@@ -28,7 +28,8 @@ record PathListener(PathRecorder paths, RunObserver observer) implements Operati
                 pending.dueAtNanos(),
                 atNanos - pending.dueAtNanos(),
                 outcome.ending(),
-                entry.ranges());
+                entry.ranges(),
+                pending.firstSentAtNanos() >= 0);
         long sentAtNanos = pending.firstSentAtNanos() < 0 ? atNanos : pending.firstSentAtNanos();
         paths.ended(client.name(), sample, sentAtNanos, entry);
         observer.operation(client.name(), sample);

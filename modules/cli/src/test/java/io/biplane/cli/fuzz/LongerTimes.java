@@ -8,6 +8,7 @@ import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.model.LoadSpec;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -48,6 +49,7 @@ record LongerTimes(Readings readings, ThresholdResult told) {
                             .flatMap(kinds -> outages(kinds, Long.MAX_VALUE))
                             .anyMatch(outage -> outage.from() < end
                                     && (outage.until() >= end || isLast(metric, outage)))
+                    || endsAmidAShortOutage(metric)
                     || endsAmidAnOutageOfARange(metric)
                     || readings.ofRanges(metric, new Part(part().from(), Long.MAX_VALUE)).stream()
                             .anyMatch(outage -> outage.nanos() >= Parts.SECOND
@@ -74,6 +76,22 @@ record LongerTimes(Readings readings, ThresholdResult told) {
         return end <= part().until()
                 && load.workload().thinkNanosMax() == 0
                 && outages(all, end).anyMatch(outage -> isLast(all, outage));
+    }
+
+    /**
+     * Nothing that was due after an error succeeded, or a wait over the run's end is the longest.
+     */
+    private boolean endsAmidAShortOutage(Metric.OfLoad metric) {
+        long end = readings.parts().endNanos();
+        return Stream.of(metric, Readings.ofAllKinds(metric))
+                        .flatMap(kinds -> readings.all(kinds).stream()
+                                .max(Comparator.comparingLong(Operation::dueAt))
+                                .stream())
+                        .anyMatch(last -> !last.isOk())
+                || readings.silences(metric, new Part(part().from(), Long.MAX_VALUE)).stream()
+                        .anyMatch(wait -> wait.from() < end
+                                && wait.until() > end
+                                && wait.nanos() > readings.value(told, part()).orElse(0));
     }
 
     /** It lasts into the load's last second, and nothing succeeds on that range afterwards. */

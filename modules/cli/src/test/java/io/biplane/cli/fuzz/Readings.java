@@ -143,7 +143,12 @@ record Readings(Account account, Parts parts) {
     }
 
     static long unknown(List<Operation> operations) {
-        return count(operations, "info") + count(operations, "unanswered");
+        return count(operations, "info") + count(operations, "unanswered") - unsent(operations);
+    }
+
+    /** Those that timed out before they were sent. */
+    static long unsent(List<Operation> operations) {
+        return count(operations.stream().filter(one -> one.sentAt() < 0).toList(), "unanswered");
     }
 
     static List<Long> response(List<Operation> operations) {

@@ -99,7 +99,7 @@ final class SummaryOracle {
                     all.stream().filter(operation -> isOf(total, operation)).toList();
             List<Operation> ok = own.stream().filter(Operation::isOk).toList();
             expect(what + " ok", ok.size(), total.ok());
-            expect(what + " failed", count(own, "fail"), total.failed());
+            expect(what + " failed", count(own, "fail") + Readings.unsent(own), total.failed());
             expect(what + " unknown", unknown(own), total.unknown());
             expect(what + " unanswered", count(own, "unanswered"), total.unanswered());
             List<Long> response = response(own);

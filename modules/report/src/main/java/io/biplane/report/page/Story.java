@@ -496,7 +496,7 @@ final class Story {
                 .toList();
         if (!errors.isEmpty()) {
             long unknown = errors.stream()
-                    .filter(sample -> sample.ending() == RawSample.Ending.INFO)
+                    .filter(sample -> sample.outcome() == RawSample.Ending.INFO)
                     .count();
             RawSample first = errors.get(0);
             RawSample last = errors.get(errors.size() - 1);

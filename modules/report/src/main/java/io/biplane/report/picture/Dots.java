@@ -26,7 +26,7 @@ final class Dots {
     }
 
     void add(RawSample sample, double x, double y) {
-        switch (sample.ending()) {
+        switch (sample.outcome()) {
             case OK ->
                 columnsByRow
                         .computeIfAbsent((int) StrictMath.round(y), row -> new TreeSet<>())
@@ -40,7 +40,7 @@ final class Dots {
         return sample.load() + " " + sample.operation() + " due "
                 + TimeAxis.seconds(sample.dueAtNanos()) + ", "
                 + Svg.number(sample.responseNanos() / 1e6) + " ms, "
-                + sample.ending().name().toLowerCase(java.util.Locale.ROOT);
+                + sample.outcome().name().toLowerCase(java.util.Locale.ROOT);
     }
 
     /** Draws those that ended ok, as one path. */

@@ -47,7 +47,7 @@ public final class RatePicture extends OperationPanels {
         long[] counts = new long[last + 1];
         for (RawSample sample : variant.details().operations()) {
             if (sample.doneAtNanos() < endNanos
-                    && sample.ending() == ending
+                    && sample.outcome() == ending
                     && sample.load().equals(operation.load())
                     && sample.operation().equals(operation.operation())) {
                 counts[(int) Math.min(last, sample.doneAtNanos() / COLUMN_NANOS)]++;

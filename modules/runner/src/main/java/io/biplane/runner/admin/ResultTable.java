@@ -1,6 +1,7 @@
 package io.biplane.runner.admin;
 
 import io.biplane.checker.history.Visible;
+import io.biplane.scenario.language.grammar.Cell;
 import io.biplane.sql.session.Row;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.sql.types.Datums;
@@ -53,10 +54,10 @@ public final class ResultTable {
                 Kind kind = result.columns().get(i).type().kind();
                 values.add(
                         row.isNull(i)
-                                ? "NULL"
+                                ? Cell.NULL
                                 : row.value(i) instanceof Boolean truth
                                         ? truth.toString()
-                                        : Datums.format(kind, row.value(i)));
+                                        : Cell.of(Datums.format(kind, row.value(i))));
             }
             rows.add(values);
         }

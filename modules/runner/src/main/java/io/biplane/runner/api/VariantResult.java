@@ -138,7 +138,8 @@ public record VariantResult(
                         ? new AfterFaults(false, Optional.empty())
                         : without("no operation of " + load.name() + " is acknowledged");
             }
-            long unknown = samples.total("", late).unknown();
+            OperationTotal overdue = samples.total("", late);
+            long unknown = overdue.errors() - overdue.refused();
             if (unknown > 0) {
                 return without(load.name() + " still has no answer to " + unknown
                         + (unknown == 1 ? " operation" : " operations"));

@@ -44,8 +44,8 @@ record Doubts(
     /** Of a latency; empty unless most operations have none. */
     Optional<String> refusals() {
         OperationTotal total = samples.total(operation(), window);
-        return total.failed() > total.response().count()
-                ? Optional.of(total.failed() + " of " + (total.ok() + total.errors())
+        return total.refused() > total.response().count()
+                ? Optional.of(total.refused() + " of " + (total.ok() + total.errors())
                         + " operations were refused, and have no latency")
                 : Optional.empty();
     }
@@ -65,7 +65,6 @@ record Doubts(
         return samples
                 .silences(operation(), new Samples.Window(window.fromNanos(), Long.MAX_VALUE))
                 .stream()
-                .filter(Silences.Silence::isOutage)
                 .filter(outage -> outage.fromNanos() < untilNanos)
                 .filter(outage -> isAnswered(outage)
                         ? outage.untilNanos() > endNanos && !isAlike.test(outage.nanos())

@@ -114,7 +114,7 @@ public final class LoadMeasures {
         long nanos = window.untilNanos() - window.fromNanos();
         return switch (metric) {
             case ERRORS -> some(ended, total.errors());
-            case REFUSED -> some(ended, total.failed());
+            case REFUSED -> some(ended, total.refused());
             case UNKNOWN -> some(ended, total.unknown());
             case RETRIES -> some(ended, samples.retries(total.operation(), window));
             case OPERATIONS -> OptionalDouble.of(total.ok());

@@ -1,9 +1,12 @@
 package io.biplane.runner.expect;
 
 import io.biplane.testbed.measure.Samples;
+import io.biplane.testbed.measure.Silences.Silence;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -54,7 +57,10 @@ record Slo(long latencyNanos) {
         return outcome == Samples.Outcome.OK && doneAt - dueAt <= latencyNanos ? 1 : 0;
     }
 
-    /** Looks at all seconds from an instant to the end of the run; empty if nothing was due. */
+    /**
+     * Looks at all seconds from an instant to the end of the run; empty if nothing was due or
+     * waited for.
+     */
     Optional<Recovery> recovery(Samples samples, String operation, long fromNanos) {
         TreeMap<Long, Second> seconds = new TreeMap<>();
         samples.forEach(
@@ -64,7 +70,9 @@ record Slo(long latencyNanos) {
                         Math.max(0, dueAt - fromNanos) / SECOND_NANOS,
                         new Second(1, met(dueAt, doneAt, outcome)),
                         Second::plus));
-        if (seconds.isEmpty()) {
+        long waitedUntil =
+                Math.ceilDiv(lastWaitEnd(samples, operation, fromNanos) - fromNanos, SECOND_NANOS);
+        if (seconds.isEmpty() && waitedUntil == 0) {
             return Optional.empty();
         }
         long missedUntil = seconds.descendingMap().entrySet().stream()
@@ -72,7 +80,27 @@ record Slo(long latencyNanos) {
                 .mapToLong(second -> second.getKey() + 1)
                 .findFirst()
                 .orElse(0);
-        return Optional.of(
-                new Recovery(missedUntil * SECOND_NANOS, missedUntil <= seconds.lastKey()));
+        long until = Math.max(missedUntil, waitedUntil);
+        return Optional.of(new Recovery(until * SECOND_NANOS, seconds.ceilingKey(until) != null));
+    }
+
+    /**
+     * The end of the last wait that outlasts both the objective and a second. Such a wait misses
+     * every second that it spans, even if little is due in them: an outage of any load does, and so
+     * does the wait of one client of a closed load.
+     */
+    private long lastWaitEnd(Samples samples, String operation, long fromNanos) {
+        Samples.Window rest = new Samples.Window(fromNanos, Long.MAX_VALUE);
+        List<Silence> waits = new ArrayList<>(samples.gaps(operation, rest));
+        if (samples.isClosed()) {
+            samples.forEach(
+                    operation,
+                    rest,
+                    (_, dueAt, doneAt, _) -> waits.add(new Silence(dueAt, doneAt)));
+        }
+        return waits.stream()
+                .filter(wait -> wait.isOutage() && wait.nanos() > latencyNanos)
+                .mapToLong(Silence::untilNanos)
+                .reduce(fromNanos, Math::max);
     }
 }

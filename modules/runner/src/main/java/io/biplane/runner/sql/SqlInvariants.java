@@ -162,6 +162,14 @@ public final class SqlInvariants {
             watch.violation = Optional.of(
                     Finding.broken("the statement is not a query; write a SELECT", atNanos)
                             .signed(CheckResult.CHECKER_FAILED));
+        } else if (rows.equals(expected)
+                && invariant.rows().isEmpty()
+                && !(result.rows().getFirst().value(0) instanceof Boolean)) {
+            watch.violation = Optional.of(Finding.broken(
+                            "returned the string 'true', not a boolean; return a condition, or"
+                                    + " give 'rows'",
+                            atNanos)
+                    .signed(CheckResult.CHECKER_FAILED));
         } else if (rows.equals(expected)) {
             watch.passedCount++;
             watch.hasFinalAnswer = isFinal;

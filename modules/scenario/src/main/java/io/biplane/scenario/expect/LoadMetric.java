@@ -9,9 +9,11 @@ import java.util.Locale;
 public enum LoadMetric {
     ERRORS(
             Metric.Unit.COUNT,
-            "operations that failed or have an unknown outcome (timeout, lost connection)"),
+            "operations that were refused, have an unknown outcome, or timed out before they were sent"),
     REFUSED(Metric.Unit.COUNT, "operations that certainly had no effect (the server refused them)"),
-    UNKNOWN(Metric.Unit.COUNT, "operations whose outcome the client cannot know"),
+    UNKNOWN(
+            Metric.Unit.COUNT,
+            "operations that were sent, and whose outcome the client cannot know (timeout, lost connection)"),
     RETRIES(
             Metric.Unit.COUNT,
             "times that clients started a transaction or script again after 40001"),
@@ -40,7 +42,8 @@ public enum LoadMetric {
     TIME_TO_RECOVER(
             Metric.Unit.DURATION,
             "under 'during' or 'after' a step: time from the start of that scope until every later"
-                    + " second of the run meets the load's 'slo', with 99% of the operations due in it");
+                    + " second of the run meets the load's 'slo', with 99% of the operations due in it."
+                    + " A second in which clients wait does not meet it");
 
     private final Metric.Unit unit;
     private final String summary;

@@ -11,10 +11,17 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Writes what clients do into the run's history and their load's samples. */
 final class HistoryRecorder implements OperationRecorder {
+    /**
+     * The SQLSTATE classes of connections, resources, operators and the system. Source: PostgreSQL
+     * appendix A.
+     */
+    private static final Pattern CANNOT_SERVE = Pattern.compile("08|53|57|58|XX");
+
     private final History history;
     private final Map<String, Load> loads;
     /** The process each client goes under; a new one after an unknown outcome. */
@@ -215,7 +222,9 @@ final class HistoryRecorder implements OperationRecorder {
                 outcome,
                 used,
                 new Samples.Client(
-                        client.load().regionOf(client.number()).orElse(""), pending.retries()));
+                        client.load().regionOf(client.number()).orElse(""),
+                        pending.retries(),
+                        CANNOT_SERVE.matcher(error).lookingAt()));
         return used;
     }
 

@@ -9,6 +9,7 @@ package io.biplane.testbed.detail;
  * @param responseNanos from then until its end
  * @param ending how it ended
  * @param ranges which it used
+ * @param wasSent false if its client was busy or had no connection until its end
  */
 public record RawSample(
         String load,
@@ -16,7 +17,19 @@ public record RawSample(
         long dueAtNanos,
         long responseNanos,
         Ending ending,
-        RangeUse ranges) {
+        RangeUse ranges,
+        boolean wasSent) {
+    /** One that was sent. */
+    public RawSample(
+            String load,
+            String operation,
+            long dueAtNanos,
+            long responseNanos,
+            Ending ending,
+            RangeUse ranges) {
+        this(load, operation, dueAtNanos, responseNanos, ending, ranges, true);
+    }
+
     /** One that reached no range. */
     public RawSample(
             String load, String operation, long dueAtNanos, long responseNanos, Ending ending) {
@@ -28,6 +41,11 @@ public record RawSample(
         OK,
         FAIL,
         INFO
+    }
+
+    /** As a history has it: an operation that was never sent has failed, even without an answer. */
+    public Ending outcome() {
+        return wasSent ? ending : Ending.FAIL;
     }
 
     /** When it ended. */

@@ -8,10 +8,12 @@ final class SampleTotals {
     private final Latencies response = new Latencies();
     private final Latencies service = new Latencies();
     private final long[] outcomes = new long[Outcome.values().length];
+    private long neverSent;
 
     /** @param sentAt negative when it was never sent */
     void add(Outcome outcome, long dueAt, long sentAt, long doneAt) {
         outcomes[outcome.ordinal()]++;
+        neverSent += outcome == Outcome.UNANSWERED && sentAt < 0 ? 1 : 0;
         if (outcome.isTimed()) {
             response.add(doneAt - dueAt);
             if (sentAt >= 0) {
@@ -26,8 +28,10 @@ final class SampleTotals {
                 load,
                 operation,
                 outcomes[Outcome.OK.ordinal()],
-                outcomes[Outcome.FAILED.ordinal()],
-                outcomes[Outcome.UNKNOWN.ordinal()] + outcomes[Outcome.UNANSWERED.ordinal()],
+                outcomes[Outcome.FAILED.ordinal()] + neverSent,
+                outcomes[Outcome.UNKNOWN.ordinal()]
+                        + outcomes[Outcome.UNANSWERED.ordinal()]
+                        - neverSent,
                 outcomes[Outcome.UNANSWERED.ordinal()],
                 response.summary(),
                 service.summary());

@@ -87,14 +87,21 @@ public final class Samples {
      *
      * @param region empty if it has none
      * @param retries how often it started the operation again after 40001
+     * @param wasTurnedAway whether its error says that the cluster cannot serve, unlike a conflict
+     *     or a violated constraint
      */
-    public record Client(String region, int retries) {
-        public static final Client PLAIN = new Client("", 0);
+    public record Client(String region, int retries, boolean wasTurnedAway) {
+        public static final Client PLAIN = new Client("", 0, false);
     }
 
     /** Name of the load. */
     public String load() {
         return load;
+    }
+
+    /** Whether its clients have nothing due while they wait. */
+    public boolean isClosed() {
+        return isClosed;
     }
 
     /** Where the load ran. */
@@ -398,8 +405,8 @@ public final class Samples {
 
     /**
      * Whether the last such stretch is an outage, and no answer has ended it. One that the load's
-     * end cuts short of a second counts if two operations in it got no answer, or if
-     * {@link Silences#FAILURES_MIN} were refused.
+     * end cuts short of a second counts if an operation in it was not served, or if
+     * {@link Silences#FAILURES_MIN} failed for any reason.
      *
      * @param window ends no later than the load: when nothing is due any more, one client that
      *     hangs is all there is
@@ -408,6 +415,7 @@ public final class Samples {
      */
     public boolean endsInOutage(String operation, Window window, long thinkNanos) {
         return endsInFailures(operation, window, thinkNanos)
+                || endsUnserved(operation, window, thinkNanos)
                 || silences(operation, window).stream()
                         .filter(Silences.Silence::isOutage)
                         .filter(outage -> IntStream.range(0, count)
@@ -438,6 +446,31 @@ public final class Samples {
                                 .filter(i -> outcome(i) != Outcome.FAILED || sentAtNanos[i] < 0)
                                 .count()
                         > 1;
+    }
+
+    /**
+     * Whether an operation was not served, and none that was due later succeeded. That is no
+     * evidence if a client already hung while others were served.
+     */
+    private boolean endsUnserved(String operation, Window window, long thinkNanos) {
+        IntPredicate wanted = wanted(operation);
+        long servedNanos = IntStream.range(0, count)
+                .filter(i -> wanted.test(i) && outcome(i) == Outcome.OK)
+                .mapToLong(i -> dueAtNanos[i])
+                .reduce(Long.MIN_VALUE, Math::max);
+        boolean hasStuckClient = IntStream.range(0, count)
+                .anyMatch(i -> outcome(i) == Outcome.UNANSWERED
+                        && dueAtNanos[i] < servedNanos
+                        && doneAtNanos[i] > servedNanos);
+        return !hasStuckClient
+                && IntStream.range(0, count)
+                        .filter(i -> wanted.test(i)
+                                && dueAtNanos[i] >= Math.max(window.fromNanos(), servedNanos)
+                                && dueAtNanos[i] < window.untilNanos()
+                                && hasFailedOrHangs(i, window.untilNanos(), thinkNanos))
+                        .anyMatch(i -> sentAtNanos[i] < 0
+                                || outcome(i) != Outcome.FAILED
+                                || clients[i].wasTurnedAway());
     }
 
     /**
@@ -633,7 +666,8 @@ public final class Samples {
                         dueAtNanos[i],
                         doneAtNanos[i] - dueAtNanos[i],
                         outcome(i).ending(),
-                        ranges[i]))
+                        ranges[i],
+                        sentAtNanos[i] >= 0))
                 .toList();
     }
 

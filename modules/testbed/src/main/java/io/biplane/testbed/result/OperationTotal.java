@@ -7,9 +7,9 @@ package io.biplane.testbed.result;
  * @param load name of the load
  * @param operation such as {@code read}
  * @param ok ended ok
- * @param failed certainly did not happen
- * @param unknown outcome unknown to the client
- * @param unanswered those of the unknown that had no answer within their time-out, or by the end of
+ * @param failed certainly did not happen: refused, or never sent
+ * @param unknown sent, with an outcome that is unknown to the client
+ * @param unanswered those of the errors that had no answer within their time-out, or by the end of
  *     the run
  * @param response from when it was due until it was answered, operations that ended ok; unanswered
  *     ones count as at least as long as they were waited for
@@ -29,5 +29,10 @@ public record OperationTotal(
     /** Operations that did not end ok. */
     public long errors() {
         return failed + unknown;
+    }
+
+    /** Operations that failed with an answer. They are the only ones without a response time. */
+    public long refused() {
+        return ok + errors() - response.count();
     }
 }

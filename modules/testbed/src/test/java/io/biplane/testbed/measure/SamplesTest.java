@@ -2,8 +2,11 @@ package io.biplane.testbed.measure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.testbed.detail.RangeUse;
+import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.measure.Samples.Outcome;
 import io.biplane.testbed.measure.Samples.Window;
+import io.biplane.testbed.result.OperationTotal;
 
 import org.junit.jupiter.api.Test;
 
@@ -134,6 +137,52 @@ class SamplesTest {
 
         assertThat(samples.endsInOutage("", new Window(0, 3_000 * MS), 0)).isFalse();
         assertThat(samples.endsInOutage("", new Window(0, 4_000 * MS), 0)).isTrue();
+    }
+
+    @Test
+    void when_theLastOperationIsNotServed_then_theLoadEndsInAnOutage() {
+        samples.add("read", 2_000 * MS, 2_000 * MS, 2_001 * MS, Outcome.OK);
+
+        assertThat(endsInOutageWith(2_900 * MS, Outcome.UNANSWERED, false)).isTrue();
+        assertThat(endsInOutageWith(-1, Outcome.UNANSWERED, false)).isTrue();
+        assertThat(endsInOutageWith(2_900 * MS, Outcome.FAILED, true)).isTrue();
+        assertThat(endsInOutageWith(2_900 * MS, Outcome.FAILED, false))
+                .as("a conflict")
+                .isFalse();
+
+        samples.add("read", 2_800 * MS, 2_800 * MS, 2_801 * MS, Outcome.OK);
+        samples.add("read", 500 * MS, 500 * MS, 5_000 * MS, Outcome.UNANSWERED);
+        assertThat(endsInOutageWith(-1, Outcome.UNANSWERED, false))
+                .as("queued at the one client that hangs")
+                .isFalse();
+    }
+
+    private boolean endsInOutageWith(long sentAt, Outcome outcome, boolean wasTurnedAway) {
+        Samples all = samples.copy();
+        all.add(
+                "read",
+                2_900 * MS,
+                sentAt,
+                (outcome == Outcome.FAILED ? 2_901 : 5_000) * MS,
+                outcome,
+                RangeUse.NONE,
+                new Samples.Client("", 0, wasTurnedAway));
+        return all.endsInOutage("", new Window(0, 3_000 * MS), 0);
+    }
+
+    @Test
+    void when_anOperationIsNeverSent_then_itIsAnErrorWithAKnownOutcome() {
+        samples.add("write", 0, 0, 1_000 * MS, Outcome.UNANSWERED);
+        samples.add("write", MS, -1, 1_001 * MS, Outcome.UNANSWERED);
+        samples.add("write", 2 * MS, -1, 1_002 * MS, Outcome.UNANSWERED);
+        samples.add("write", 1_100 * MS, 1_100 * MS, 1_101 * MS, Outcome.FAILED);
+
+        OperationTotal total = samples.total("", new Window(0, 2_000 * MS));
+        assertThat(List.of(total.errors(), total.unknown(), total.refused(), total.failed()))
+                .containsExactly(4L, 1L, 1L, 3L);
+        assertThat(samples.raw())
+                .filteredOn(sample -> sample.outcome() == RawSample.Ending.INFO)
+                .hasSize(1);
     }
 
     @Test

@@ -19,6 +19,9 @@ import java.util.Optional;
 /** An item of {@code always}: the name of a check, or a mapping with a query. */
 @NullMarked
 final class CheckShape implements Shape<Check> {
+    /** Our choice: more frequent queries would be a load, and take most of a run's time. */
+    private static final long EVERY_NANOS_MIN = 10_000_000L;
+
     @Override
     public Optional<Check> read(Tree tree, ReadContext context) {
         return tree instanceof Tree.Mapping
@@ -30,11 +33,11 @@ final class CheckShape implements Shape<Check> {
     }
 
     private static Optional<Check> invariant(Fields fields, ReadContext context) {
-        if (fields.optional(SqlKeys.EVERY).orElse(1L) == 0) {
+        if (fields.optional(SqlKeys.EVERY).orElse(EVERY_NANOS_MIN) < EVERY_NANOS_MIN) {
             return context.report(
                     fields.position(SqlKeys.EVERY),
                     Problem.Kind.MEANING,
-                    "'every' cannot be 0s",
+                    "'every' must be at least 10ms",
                     "write it like every: 1s");
         }
         return Optional.of(Check.of(

@@ -89,12 +89,14 @@ public final class SqlKeys {
     public static final SchemaKey<String> DATABASE = optional(
             "database", Names.TEXT, "Database that the scripts run in. Default: defaultdb (sql).");
 
-    public static final SchemaKey<String> QUERY =
-            required("sql", Names.TEXT, "One query, which must return true, or its 'rows'.");
+    public static final SchemaKey<String> QUERY = required(
+            "sql", Names.TEXT, "One query, which must return the boolean true, or its 'rows'.");
     public static final SchemaKey<String> NAME = optional(
             "name", Names.TEXT, "Name of the check in results. Default: the query, shortened.");
     public static final SchemaKey<Long> EVERY = optional(
-            "every", Quantities.DURATION, "How often the query also runs before the horizon.");
+            "every",
+            Quantities.DURATION,
+            "How often the query also runs before the horizon; at least 10ms.");
     public static final SchemaKey<String> QUERY_DATABASE =
             optional("database", Names.TEXT, "Database to query. Default: that of the first load.");
     public static final SectionShape INVARIANT = SectionShape.of(

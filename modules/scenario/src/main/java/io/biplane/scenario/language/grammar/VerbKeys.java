@@ -344,9 +344,10 @@ public final class VerbKeys {
             "statement", Names.TEXT, "One SQL statement, or several with semicolons between them.");
     public static final SchemaKey<List<List<String>>> ROWS = optional(
             "rows",
-            ListShape.of(ListShape.oneOrMore(Names.TEXT), 0),
+            ListShape.of(ListShape.oneOrMore(new Cell()), 0),
             "Expected rows, in order, formatted as psql shows them but with true and"
-                    + " false spelled out. Other rows fail the run.");
+                    + " false spelled out. NULL without quotes is SQL's NULL, and with quotes the"
+                    + " string. Other rows fail the run.");
     public static final VerbShape SQL = VerbShape.withShorthand(
             AdminVerb.Sql.FACTS,
             "Runs statements in a separate administrator session, one by one, until one fails."

@@ -13,8 +13,8 @@ public final class TreeWriter {
     private static final Pattern PLAIN =
             Pattern.compile("[A-Za-z0-9<(/.+-][A-Za-z0-9_ ./()<>=%±µ#@+-]*(?<! )");
 
-    private static final Pattern SPECIAL =
-            Pattern.compile("-.*|.* #.*|null|true|false|[-+]?[0-9.]+([eE][-+]?[0-9]+)?|.*\\s-|-");
+    private static final Pattern SPECIAL = Pattern.compile(
+            "-.*|.* #.*|null|NULL|true|false|[-+]?[0-9.]+([eE][-+]?[0-9]+)?|.*\\s-|-");
 
     private TreeWriter() {}
 
