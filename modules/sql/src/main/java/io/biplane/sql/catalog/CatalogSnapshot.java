@@ -2,6 +2,8 @@ package io.biplane.sql.catalog;
 
 import io.biplane.sql.ast.ObjectType;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -20,26 +22,43 @@ public final class CatalogSnapshot {
 
     private final TreeMap<String, DatabaseDescriptor> databasesByName = new TreeMap<>();
     private final TreeMap<Long, DatabaseDescriptor> databasesById = new TreeMap<>();
-    /** By database id, schema and name. */
-    private final TreeMap<Long, SortedMap<String, SortedMap<String, TableDescriptor>>>
-            tablesByDatabase = new TreeMap<>();
+
+    private final List<TableDescriptor> given;
+
+    /** Ordered by id, and one for each. */
+    private final List<TableDescriptor> tables;
+
+    /**
+     * By database id, schema and name. Built at its first use: most snapshots of a schema change
+     * are only asked for an id.
+     */
+    private volatile @Nullable SortedMap<
+                    Long, SortedMap<String, SortedMap<String, TableDescriptor>>>
+            tablesByDatabase;
 
     private final boolean hasSchemas;
-    private final TreeMap<Long, TableDescriptor> tablesById = new TreeMap<>();
 
+    /** @param tables of several versions of one, the last counts for its id */
     public CatalogSnapshot(List<DatabaseDescriptor> databases, List<TableDescriptor> tables) {
         for (DatabaseDescriptor database : databases) {
             databasesByName.put(database.name(), database);
             databasesById.put(database.id(), database);
         }
-        for (TableDescriptor table : tables) {
-            tablesByDatabase
-                    .computeIfAbsent(table.databaseId(), id -> new TreeMap<>())
-                    .computeIfAbsent(table.info().schema(), schema -> new TreeMap<>())
-                    .put(table.name(), table);
-            tablesById.put(table.id(), table);
-        }
+        this.given = List.copyOf(tables);
+        this.tables = byId(given);
         hasSchemas = tables.stream().anyMatch(table -> table.info().type() == ObjectType.SCHEMA);
+    }
+
+    /** A scan's tables are in order already. */
+    private static List<TableDescriptor> byId(List<TableDescriptor> tables) {
+        for (int i = 1; i < tables.size(); i++) {
+            if (tables.get(i - 1).id() >= tables.get(i).id()) {
+                TreeMap<Long, TableDescriptor> sorted = new TreeMap<>();
+                tables.forEach(table -> sorted.put(table.id(), table));
+                return List.copyOf(sorted.values());
+            }
+        }
+        return tables;
     }
 
     public Optional<DatabaseDescriptor> database(String name) {
@@ -86,12 +105,26 @@ public final class CatalogSnapshot {
     }
 
     public Optional<TableDescriptor> table(long id) {
-        return Optional.ofNullable(tablesById.get(id));
+        int low = 0;
+        int high = tables.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            TableDescriptor table = tables.get(middle);
+            if (table.id() == id) {
+                return Optional.of(table);
+            }
+            if (table.id() < id) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return Optional.empty();
     }
 
     /** The tables of all databases, ordered by id. */
     public Collection<TableDescriptor> tables() {
-        return Collections.unmodifiableCollection(tablesById.values());
+        return tables;
     }
 
     /** The tables of one database, ordered by schema and name. */
@@ -114,7 +147,17 @@ public final class CatalogSnapshot {
     }
 
     private SortedMap<String, SortedMap<String, TableDescriptor>> bySchema(long databaseId) {
-        return tablesByDatabase.getOrDefault(databaseId, Collections.emptySortedMap());
+        var index = tablesByDatabase;
+        if (index == null) {
+            index = new TreeMap<>();
+            for (TableDescriptor table : given) {
+                index.computeIfAbsent(table.databaseId(), _ -> new TreeMap<>())
+                        .computeIfAbsent(table.info().schema(), _ -> new TreeMap<>())
+                        .put(table.name(), table);
+            }
+            tablesByDatabase = index;
+        }
+        return index.getOrDefault(databaseId, Collections.emptySortedMap());
     }
 
     private SortedMap<String, TableDescriptor> byName(long databaseId, String schema) {
@@ -132,8 +175,8 @@ public final class CatalogSnapshot {
     /** Whether {@code other} has the same databases, and the same tables in the same versions. */
     public boolean isSame(CatalogSnapshot other) {
         return databasesById.equals(other.databasesById)
-                && tablesById.size() == other.tablesById.size()
-                && tablesById.values().stream().allMatch(other::isCurrent);
+                && tables.size() == other.tables.size()
+                && tables.stream().allMatch(other::isCurrent);
     }
 
     /** Whether {@code table} still is what this snapshot holds under its id. */
@@ -142,7 +185,8 @@ public final class CatalogSnapshot {
             return table.databaseId() == TableDescriptor.NO_DATABASE
                     || databasesById.containsKey(table.databaseId());
         }
-        TableDescriptor known = tablesById.get(table.id());
-        return known != null && known.version() == table.version();
+        return table(table.id())
+                .filter(known -> known.version() == table.version())
+                .isPresent();
     }
 }

@@ -8,7 +8,6 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.privilege.DatabaseAccess;
 
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -83,17 +82,21 @@ public final class DescriptorCodec {
 
     /** The catalog that the values of all descriptor rows describe; fails with XX001. */
     public static CatalogSnapshot catalog(List<byte[]> values) {
+        return new CatalogDecoder().catalog(values);
+    }
+
+    /** The databases that exist, given all descriptor rows that hold no table. */
+    static List<DatabaseDescriptor> databases(List<byte[]> values) {
         TreeMap<Long, DatabaseDescriptor> databases = new TreeMap<>();
         DatabaseDescriptor.BUILT_IN.forEach(database -> databases.put(database.id(), database));
-        List<TableDescriptor> tables = new ArrayList<>();
         for (byte[] value : values) {
-            switch (subject(value)) {
-                case TABLE -> tables.add(decode(value));
-                case DATABASE -> databases.put(id(value), database(value));
-                case DROPPED_DATABASE -> databases.remove(id(value));
+            if (subject(value) == Subject.DROPPED_DATABASE) {
+                databases.remove(id(value));
+            } else {
+                databases.put(id(value), database(value));
             }
         }
-        return new CatalogSnapshot(List.copyOf(databases.values()), tables);
+        return List.copyOf(databases.values());
     }
 
     /** The database in {@code bytes}; fails with XX001. */
@@ -133,7 +136,7 @@ public final class DescriptorCodec {
         return bytes.length > BODY_AT + 2
                 && (bytes[0] == PositionalDescriptors.FORMAT_WITH_SECTIONS
                         || (bytes[0] == FORMAT
-                                && subject(bytes) == Subject.TABLE
+                                && isTable(bytes)
                                 && TableFields.beginsWithChange(from(bytes, BODY_AT + 1))));
     }
 
@@ -143,7 +146,13 @@ public final class DescriptorCodec {
         return ByteBuffer.wrap(bytes).getLong(VERSION_AT);
     }
 
-    private static long id(byte[] bytes) {
+    /** Fails with XX001 if {@code bytes} hold no descriptor. */
+    static boolean isTable(byte[] bytes) {
+        return (format(bytes) == FORMAT && bytes[BODY_AT] == Subject.TABLE.ordinal())
+                || subject(bytes) == Subject.TABLE;
+    }
+
+    static long id(byte[] bytes) {
         return ByteBuffer.wrap(bytes).getLong(1);
     }
 

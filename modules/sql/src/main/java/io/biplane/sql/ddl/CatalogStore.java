@@ -5,6 +5,7 @@ import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
+import io.biplane.sql.catalog.CatalogDecoder;
 import io.biplane.sql.catalog.CatalogKeys;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.Comments;
@@ -29,7 +30,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Reads and writes descriptors within a transaction. Stateless but for the tenant's prefix. */
+/**
+ * Reads and writes descriptors within a transaction. It keeps the tables that it last decoded, so
+ * repeated loads are cheaper with the same store.
+ */
 public final class CatalogStore {
     /** Our choice: each SQL server reads all descriptors in one batch, every second. */
     public static final int TABLES_MAX = 10_000;
@@ -53,6 +57,7 @@ public final class CatalogStore {
     private static final int MARKED_BYTES = Long.BYTES + 1;
 
     private final Key tenantPrefix;
+    private final CatalogDecoder decoder = new CatalogDecoder();
 
     public CatalogStore(Key tenantPrefix) {
         this.tenantPrefix = tenantPrefix;
@@ -71,7 +76,7 @@ public final class CatalogStore {
                             page.rows().forEach(row -> values.add(row.value()));
                             return page.resume();
                         }))
-                .map(_ -> DescriptorCodec.catalog(values));
+                .map(_ -> decoder.catalog(values));
     }
 
     /** Demands at commit that the descriptor of {@code table} is unchanged. */

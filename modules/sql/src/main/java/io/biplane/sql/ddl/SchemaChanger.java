@@ -2,7 +2,6 @@ package io.biplane.sql.ddl;
 
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
-import io.biplane.base.key.Key;
 import io.biplane.sql.admin.RegionPort;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.Constraint;
@@ -33,15 +32,13 @@ import java.util.Optional;
  */
 @NullMarked
 public final class SchemaChanger {
-    private final Key tenantPrefix;
     private final CatalogStore store;
     private final ChangeHost host;
     private final long tableId;
     private final long jobId;
 
-    public SchemaChanger(Key tenantPrefix, ChangeHost host, long tableId, long jobId) {
-        this.tenantPrefix = tenantPrefix;
-        this.store = new CatalogStore(tenantPrefix);
+    public SchemaChanger(CatalogStore store, ChangeHost host, long tableId, long jobId) {
+        this.store = store;
         this.host = host;
         this.tableId = tableId;
         this.jobId = jobId;
@@ -105,7 +102,7 @@ public final class SchemaChanger {
 
     private Promise<Unit> work(CatalogSnapshot catalog, TableDescriptor table) {
         Phase phase = change(table).phase();
-        RowPasses rows = new RowPasses(host, tenantPrefix, table, progress(phase));
+        RowPasses rows = new RowPasses(host, store.tenantPrefix(), table, progress(phase));
         return switch (phase) {
             case STARTING, DROPPING -> Promise.done();
             case BACKFILLING, CLEARING -> rows.backfill();

@@ -341,7 +341,7 @@ final class SchemaRunner {
                 Evaluators.create(),
                 view);
         return new SchemaChanger(
-                server.tenantPrefix(),
+                server.catalogStore(),
                 new SessionChangeHost(connection, controlPlane, open, eval, pending.isPublished()),
                 pending.tableId(),
                 pending.jobId());

@@ -11,6 +11,7 @@ import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.settings.registry.SettingsSnapshot;
+import io.biplane.sql.ddl.CatalogStore;
 import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.sqlserver.zone.ZoneDefaults;
@@ -40,6 +41,9 @@ public interface ServerView {
     SettingsSnapshot settings();
 
     HostServices services();
+
+    /** Reads and writes the descriptors of {@link #tenant}. */
+    CatalogStore catalogStore();
 
     /** The nodes of the cluster. */
     AddressBook nodes();

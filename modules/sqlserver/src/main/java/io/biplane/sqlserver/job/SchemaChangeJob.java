@@ -2,7 +2,6 @@ package io.biplane.sqlserver.job;
 
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
-import io.biplane.kv.keys.TenantKeys;
 import io.biplane.sql.ddl.SchemaChanger;
 import io.biplane.sql.error.SqlError;
 
@@ -46,7 +45,7 @@ public final class SchemaChangeJob implements JobType {
 
     private SchemaChanger changer(JobContext job) {
         return new SchemaChanger(
-                TenantKeys.prefix(job.control().server().tenant()),
+                job.control().server().catalogStore(),
                 new JobHost(job, rowNanos),
                 SchemaChangeJobs.Payload.of(job.record()).tableId(),
                 job.id());

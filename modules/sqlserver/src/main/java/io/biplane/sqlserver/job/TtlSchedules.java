@@ -4,7 +4,6 @@ import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
-import io.biplane.kv.keys.TenantKeys;
 import io.biplane.sql.admin.Cron;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.RowTtl;
@@ -52,7 +51,7 @@ public final class TtlSchedules {
 
     /** Creates, changes and deletes schedules until they match the catalog. */
     public Promise<Unit> reconcile() {
-        CatalogStore store = new CatalogStore(TenantKeys.prefix(context.server().tenant()));
+        CatalogStore store = context.server().catalogStore();
         return Transactions.run(
                         context.kv(),
                         transaction -> store.load(transaction)

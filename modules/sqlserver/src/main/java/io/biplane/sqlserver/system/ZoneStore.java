@@ -2,11 +2,9 @@ package io.biplane.sqlserver.system;
 
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
-import io.biplane.kv.keys.TenantKeys;
 import io.biplane.settings.zone.ZoneConfig;
 import io.biplane.sql.admin.ZonePort.ZoneId;
 import io.biplane.sql.catalog.CatalogSnapshot;
-import io.biplane.sql.ddl.CatalogStore;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.zone.ZoneTable;
@@ -72,6 +70,6 @@ public final class ZoneStore {
     }
 
     public Promise<CatalogSnapshot> catalog(KvTransaction transaction) {
-        return new CatalogStore(TenantKeys.prefix(context.server().tenant())).load(transaction);
+        return context.server().catalogStore().load(transaction);
     }
 }

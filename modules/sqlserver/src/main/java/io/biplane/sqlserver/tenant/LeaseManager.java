@@ -9,10 +9,10 @@ import io.biplane.kv.api.KvResponse;
 import io.biplane.sqlserver.record.InstanceRecord;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.transaction.DescriptorLeases;
+import io.biplane.sqlserver.transaction.DescriptorVersions;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -56,7 +56,7 @@ final class LeaseManager implements DescriptorLeases {
      * A late heartbeat may take the maximum offset back from the row. Its holder lets a lease go
      * earlier still, by as much as another clock may be ahead.
      */
-    private Optional<Lease> lease(InstanceRecord own, SortedMap<Key, Long> versions) {
+    private Optional<Lease> lease(InstanceRecord own, DescriptorVersions versions) {
         long offsetNanos = setup.storage().maxOffsetNanos();
         long untilNanos = own.expiresAtNanos() - offsetNanos;
         return setup.storage().clock().peek().wallNanos() + offsetNanos < untilNanos
@@ -75,7 +75,7 @@ final class LeaseManager implements DescriptorLeases {
                     return ((KvResponse.Value) KvPort.responses(reply).get(0))
                             .value()
                             .map(InstanceRecord::decode)
-                            .flatMap(own -> lease(own, Collections.emptySortedMap()));
+                            .flatMap(own -> lease(own, DescriptorVersions.NONE));
                 });
     }
 

@@ -2,6 +2,7 @@ package io.biplane.sqlserver.tenant;
 
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Timestamp;
+import io.biplane.sqlserver.transaction.DescriptorVersions;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -45,10 +46,10 @@ final class OpenCommits {
     }
 
     /** What is written to a table that is gone harms nobody: its id is never used again. */
-    boolean hasOneOlderThan(SortedMap<Key, Long> newest) {
+    boolean hasOneOlderThan(DescriptorVersions newest) {
         for (Commit commit : commits.values()) {
             for (Map.Entry<Key, Long> used : commit.versions().entrySet()) {
-                if (newest.getOrDefault(used.getKey(), used.getValue()) > used.getValue()) {
+                if (newest.of(used.getKey()).orElse(used.getValue()) > used.getValue()) {
                     return true;
                 }
             }

@@ -24,12 +24,9 @@ final class OrphanedChanges {
         this.jobs = jobs;
     }
 
-    /** @param descriptors see {@link OwnRows#ofDescriptors} */
-    void onPoll(List<KvResponse.Row> descriptors) {
-        for (KvResponse.Row row : descriptors) {
-            if (!DescriptorCodec.mayHaveChange(row.value())) {
-                continue;
-            }
+    /** @param changing see {@link OwnRows#changing} */
+    void onPoll(List<KvResponse.Row> changing) {
+        for (KvResponse.Row row : changing) {
             Long version = DescriptorCodec.version(row.value());
             if (version.equals(checked.put(row.key(), version))) {
                 continue;

@@ -18,6 +18,7 @@ import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.types.KeyEncoding;
 import io.biplane.sqlserver.record.InstanceRecord;
 import io.biplane.sqlserver.system.ControlRows;
+import io.biplane.sqlserver.transaction.DescriptorVersions;
 import io.biplane.sqlserver.zone.ZoneTable;
 
 import java.util.ArrayList;
@@ -31,21 +32,28 @@ import java.util.stream.Stream;
  * servers. Immutable.
  *
  * @param settings own values by name
- * @param descriptors versions of table and database descriptors by key
+ * @param descriptors versions of table and database descriptors
  * @param leasable those of them that the server's lease covers
+ * @param changing the rows of those that may have a pending schema change
  * @param instances the virtual cluster's SQL servers
  * @param zones the rows of {@code system.zones}
  */
 record OwnRows(
         SortedMap<String, String> settings,
-        SortedMap<Key, Long> descriptors,
-        SortedMap<Key, Long> leasable,
+        DescriptorVersions descriptors,
+        DescriptorVersions leasable,
+        List<KvResponse.Row> changing,
         SortedMap<NodeId, InstanceRecord> instances,
         SortedMap<ZonePort.ZoneId, ZoneConfig> zones) {
 
     /** Nothing read yet. */
     static final OwnRows NONE = new OwnRows(
-            new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+            new TreeMap<>(),
+            DescriptorVersions.NONE,
+            DescriptorVersions.NONE,
+            List.of(),
+            new TreeMap<>(),
+            new TreeMap<>());
 
     /** The batch that reads them; all lie in one range. */
     static List<KvRequest> requests(TenantId tenant, KvRequest instances) {
@@ -66,37 +74,36 @@ record OwnRows(
         return responses.get(2);
     }
 
-    /** The rows of all descriptors, after those of their markers. */
-    static List<KvResponse.Row> ofDescriptors(List<KvResponse> responses) {
-        return ControlRows.rows(responses.get(1));
-    }
-
     static OwnRows read(
             TenantId tenant,
             List<KvResponse> responses,
             SortedMap<NodeId, InstanceRecord> instances) {
         Key prefix = KeyEncoding.tenantPrefix(tenant.value());
         Span descriptorSpan = CatalogKeys.descriptors(prefix);
-        TreeMap<Key, Long> descriptors = new TreeMap<>();
+        List<KvResponse.Row> rows = ControlRows.rows(responses.get(1));
         List<Key> unleasable = new ArrayList<>();
-        for (KvResponse.Row row : ofDescriptors(responses)) {
-            if (descriptorSpan.contains(row.key())) {
-                descriptors.put(row.key(), DescriptorCodec.version(row.value()));
-                if (DescriptorCodec.mayHaveChange(row.value())
-                        && DescriptorCodec.decode(row.value()).isConverting()) {
+        int markers = 0;
+        while (markers < rows.size()
+                && !descriptorSpan.contains(rows.get(markers).key())) {
+            unleasable.add(
+                    CatalogKeys.markedDescriptor(prefix, rows.get(markers++).key()));
+        }
+        List<KvResponse.Row> changing = new ArrayList<>();
+        for (KvResponse.Row row : rows.subList(markers, rows.size())) {
+            if (DescriptorCodec.mayHaveChange(row.value())) {
+                changing.add(row);
+                if (DescriptorCodec.decode(row.value()).isConverting()) {
                     unleasable.add(row.key());
                 }
-            } else {
-                unleasable.add(CatalogKeys.markedDescriptor(prefix, row.key()));
             }
         }
-        TreeMap<Key, Long> leasable = new TreeMap<>(descriptors);
-        unleasable.forEach(leasable::remove);
+        DescriptorVersions descriptors = new DescriptorVersions(rows.subList(markers, rows.size()));
 
         return new OwnRows(
                 ControlRows.settings(tenant, responses.get(0)),
                 descriptors,
-                leasable,
+                descriptors.without(unleasable),
+                changing,
                 instances,
                 zones(tenant, responses.get(3)));
     }
@@ -119,6 +126,7 @@ record OwnRows(
                 .filter(database -> !database.isBuiltIn())
                 .map(DatabaseDescriptor::id);
         return Stream.concat(databases, catalog.tables().stream().map(TableDescriptor::id))
-                .anyMatch(id -> !descriptors.containsKey(CatalogKeys.descriptor(prefix, id)));
+                .anyMatch(
+                        id -> descriptors.of(CatalogKeys.descriptor(prefix, id)).isEmpty());
     }
 }

@@ -8,8 +8,10 @@ import io.biplane.kernel.host.HostServices;
 import io.biplane.kv.address.AddressBook;
 import io.biplane.kv.api.Capability;
 import io.biplane.kv.clock.HybridClock;
+import io.biplane.kv.keys.TenantKeys;
 import io.biplane.settings.registry.LiveSettings;
 import io.biplane.settings.registry.SettingsSnapshot;
+import io.biplane.sql.ddl.CatalogStore;
 import io.biplane.sqlserver.change.SettingsKnown;
 import io.biplane.sqlserver.context.RemoteAccess;
 import io.biplane.sqlserver.context.ServerView;
@@ -33,6 +35,7 @@ final class ServerState implements ServerView {
     private final Users users;
     private final LiveSettings live;
     private final UniqueIds ids;
+    private final CatalogStore catalogStore;
     private Known known;
     private Phase phase = Phase.STARTING;
 
@@ -65,6 +68,7 @@ final class ServerState implements ServerView {
             TenantServerProtocol.OverridesChanged overrides) {
         this.setup = setup;
         this.record = record;
+        this.catalogStore = new CatalogStore(TenantKeys.prefix(record.id()));
         this.ids = new UniqueIds(setup);
         this.users = new Users(record.id());
         this.known = knownOf(OwnRows.NONE, overrides);
@@ -74,6 +78,11 @@ final class ServerState implements ServerView {
     @Override
     public TenantRecord record() {
         return record;
+    }
+
+    @Override
+    public CatalogStore catalogStore() {
+        return catalogStore;
     }
 
     Users users() {

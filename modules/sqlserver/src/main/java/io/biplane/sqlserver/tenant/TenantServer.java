@@ -321,8 +321,8 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                         setup.limits().isCoalesced().test(state.tenant()));
                 startDue(polled);
                 if (leases.held().isPresent()) {
-                    orphans.onPoll(OwnRows.ofDescriptors(ok.responses()));
-                    ttl.onPoll(rows.descriptors(), OwnRows.ofDescriptors(ok.responses()));
+                    orphans.onPoll(rows.changing());
+                    ttl.onPoll(rows.descriptors());
                 }
             }
         } else {

@@ -6,13 +6,11 @@ import io.biplane.kv.api.KvResponse;
 import io.biplane.sql.catalog.DescriptorCodec;
 import io.biplane.sql.catalog.RowTtl;
 import io.biplane.sqlserver.job.TtlSchedules;
+import io.biplane.sqlserver.transaction.DescriptorVersions;
 
 import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
-import java.util.Objects;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Has the schedules of row-level TTL reconciled when a server's poll shows a reason. */
@@ -21,7 +19,7 @@ final class TtlWatch {
     private final TtlSchedules schedules;
 
     /** The versions of all descriptors when they were last looked at. */
-    private SortedMap<Key, Long> seen = new TreeMap<>();
+    private DescriptorVersions seen = DescriptorVersions.NONE;
 
     /** Those of them that have a TTL. */
     private final TreeSet<Key> withTtl = new TreeSet<>();
@@ -33,18 +31,13 @@ final class TtlWatch {
         this.schedules = schedules;
     }
 
-    /** @param rows see {@link OwnRows#ofDescriptors} */
-    void onPoll(SortedMap<Key, Long> versions, List<KvResponse.Row> rows) {
-        if (!versions.equals(seen)) {
-            isDue |= withTtl.retainAll(versions.keySet());
-            for (KvResponse.Row row : rows) {
-                if (!Objects.equals(versions.get(row.key()), seen.get(row.key()))) {
-                    isDue |= withTtl.remove(row.key());
-                    isDue |= hasTtl(row.value()) && withTtl.add(row.key());
-                }
-            }
-            seen = versions;
+    void onPoll(DescriptorVersions versions) {
+        isDue |= withTtl.removeIf(key -> versions.of(key).isEmpty());
+        for (KvResponse.Row row : versions.changedSince(seen)) {
+            isDue |= withTtl.remove(row.key());
+            isDue |= hasTtl(row.value()) && withTtl.add(row.key());
         }
+        seen = versions;
         if (isDue && !isRunning) {
             isDue = false;
             isRunning = true;

@@ -12,6 +12,7 @@ import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.context.CoordinatorPort;
 import io.biplane.sqlserver.system.Transactions;
 import io.biplane.sqlserver.system.ZoneStore;
+import io.biplane.sqlserver.transaction.DescriptorVersions;
 import io.biplane.sqlserver.zone.ZoneTree;
 
 import org.jspecify.annotations.NullMarked;
@@ -48,7 +49,7 @@ public final class ZoneReconciler {
 
     private record Inputs(
             SortedMap<ZonePort.ZoneId, ZoneConfig> zones,
-            SortedMap<Key, Long> descriptors,
+            DescriptorVersions descriptors,
             boolean isCoalesced) {}
 
     /** @param context of the SQL server itself */
@@ -59,12 +60,11 @@ public final class ZoneReconciler {
     /**
      * The server has read its rows.
      *
-     * @param descriptors their versions, by key
      * @param isCoalesced whether tables and indexes with equal zones share a range
      */
     public void onPoll(
             SortedMap<ZonePort.ZoneId, ZoneConfig> zones,
-            SortedMap<Key, Long> descriptors,
+            DescriptorVersions descriptors,
             boolean isCoalesced) {
         if ((zones.isEmpty() && isCoalesced) || isRunning) {
             return;

@@ -35,9 +35,9 @@ public interface DescriptorLeases {
      * The right to write by descriptors.
      *
      * @param expiration no commit under it takes effect at this time or later
-     * @param versions of descriptors, by key; others count once they have been read
+     * @param versions of descriptors; others count once they have been read
      */
-    record Lease(Timestamp expiration, SortedMap<Key, Long> versions) {}
+    record Lease(Timestamp expiration, DescriptorVersions versions) {}
 
     /** The server's lease, unless it has run out. */
     Optional<Lease> held();

@@ -33,11 +33,11 @@ import io.biplane.sqlserver.transaction.DescriptorLeases.Lease;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -687,12 +687,8 @@ final class OptimisticTransaction implements KvTransaction {
         return port.commitWait(readUpTo.max(snapshot.readAt()));
     }
 
-    private SortedMap<Key, Long> leasedVersions() {
-        return port.setup()
-                .leases()
-                .held()
-                .map(Lease::versions)
-                .orElse(Collections.emptySortedMap());
+    private DescriptorVersions leasedVersions() {
+        return port.setup().leases().held().map(Lease::versions).orElse(DescriptorVersions.NONE);
     }
 
     @Override
@@ -786,10 +782,10 @@ final class OptimisticTransaction implements KvTransaction {
     }
 
     /** The first guard that does not hold. Leased versions are compared here, others are read. */
-    private Promise<Optional<Key>> check(SortedMap<Key, Long> wanted, SortedMap<Key, Long> leased) {
+    private Promise<Optional<Key>> check(SortedMap<Key, Long> wanted, DescriptorVersions leased) {
         List<Key> unleased = new ArrayList<>();
         for (Map.Entry<Key, Long> guard : wanted.entrySet()) {
-            boolean holds = guard.getValue().equals(leased.get(guard.getKey()));
+            boolean holds = leased.of(guard.getKey()).equals(OptionalLong.of(guard.getValue()));
             if (!holds && !isWritten(guard.getKey(), guard.getValue())) {
                 unleased.add(guard.getKey());
             }

@@ -17,9 +17,11 @@ import io.biplane.kernel.sim.Simulation;
 import io.biplane.kv.address.AddressBook;
 import io.biplane.kv.api.Capability;
 import io.biplane.kv.clock.HybridClock;
+import io.biplane.kv.keys.TenantKeys;
 import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.ast.ControlStatement;
+import io.biplane.sql.ddl.CatalogStore;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.CommitResult;
@@ -164,6 +166,11 @@ class ReadsBehindCommitsTest {
     }
 
     private record Server(HostServices services) implements ServerView {
+        @Override
+        public CatalogStore catalogStore() {
+            return new CatalogStore(TenantKeys.prefix(tenant()));
+        }
+
         @Override
         public TenantPolicy policy() {
             return TenantPolicy.DEFAULT;
