@@ -22,11 +22,25 @@
   <build>
     <plugins>
       <plugin>
+        <!-- An older JDK loads the agent's entry, and gets a message from it. -->
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>premain</id>
+            <goals><goal>compile</goal></goals>
+            <configuration>
+              <release>8</release>
+              <compileSourceRoots><root>${project.basedir}/src/main/java8</root></compileSourceRoots>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- The jar is the agent. Its dependencies come from the class path of the tests. -->
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive>
-            <manifestEntries><Premain-Class>io.biplane.jdbc.agent.Agent</Premain-Class></manifestEntries>
+            <manifestEntries><Premain-Class>io.biplane.jdbc.agent.Premain</Premain-Class></manifestEntries>
           </archive>
         </configuration>
       </plugin>

@@ -1,0 +1,22 @@
+package io.biplane.jdbc.agent;
+
+import java.lang.instrument.Instrumentation;
+
+/** The entry of the agent's jar. It is compiled for Java 8, so that an older JDK can load it. */
+public final class Premain {
+    private static final int JAVA_MIN = 25;
+
+    private Premain() {}
+
+    /** Called by the JVM. */
+    public static void premain(String options, Instrumentation instrumentation) {
+        String version = System.getProperty("java.specification.version");
+        if (Double.parseDouble(version) < JAVA_MIN) {
+            System.err.println("Biplane needs Java " + JAVA_MIN + " or newer, but the tests run on"
+                    + " Java " + version + " (" + System.getProperty("java.home") + "). Set"
+                    + " JAVA_HOME, or the toolchain of the build, to a newer JDK.");
+            System.exit(1);
+        }
+        Agent.premain(options, instrumentation);
+    }
+}
