@@ -21,11 +21,15 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.Calendar;
 import java.util.Collections;
 import java.util.Date;
+import java.util.GregorianCalendar;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
+import java.util.TimeZone;
 import java.util.Timer;
 import java.util.TimerTask;
 import java.util.UUID;
@@ -118,6 +122,12 @@ public final class Programs {
                         now.get(),
                         date.get().toInstant(),
                         new Date() {}.toInstant(),
+                        Calendar.getInstance().toInstant(),
+                        GregorianCalendar.getInstance(Locale.ROOT).toInstant(),
+                        new GregorianCalendar().toInstant(),
+                        new GregorianCalendar(TimeZone.getDefault()) {}.toInstant(),
+                        new GregorianCalendar(TimeZone.getDefault(), Locale.ROOT).toInstant(),
+                        Clock.tickSeconds(ZoneOffset.UTC).instant(),
                         CLOCK.instant(),
                         Instant.ofEpochMilli(millis.getAsLong()),
                         ZonedDateTime.now().toInstant(),

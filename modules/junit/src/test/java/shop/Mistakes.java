@@ -10,10 +10,10 @@ import io.biplane.junit.sim.Database;
 import io.biplane.junit.sim.SimClock;
 
 import java.sql.Connection;
-import java.util.Calendar;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
+import java.util.random.RandomGenerator;
 
 import javax.sql.DataSource;
 
@@ -75,7 +75,7 @@ public class Mistakes {
     @BiplaneTest(seeds = 1)
     void uses_what_is_not_covered(DataSource db) throws Exception {
         Thread.sleep(1);
-        assertThat(Calendar.getInstance()).isNotNull();
+        assertThat(RandomGenerator.getDefault()).isNotNull();
     }
 
     @BiplaneTest(seeds = 1)

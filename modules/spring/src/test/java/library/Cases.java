@@ -17,12 +17,18 @@ import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
 import io.biplane.spring.SpringApp;
 
+import jakarta.servlet.Filter;
+import jakarta.servlet.http.HttpServletResponse;
+
 import library.Library.Bell;
 import library.Library.Books;
 
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -32,19 +38,38 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.jdbc.test.autoconfigure.JdbcTest;
+import org.springframework.boot.resttestclient.TestRestTemplate;
+import org.springframework.boot.resttestclient.autoconfigure.AutoConfigureRestTestClient;
+import org.springframework.boot.resttestclient.autoconfigure.AutoConfigureTestRestTemplate;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.boot.testcontainers.service.connection.ServiceConnection;
+import org.springframework.boot.webtestclient.autoconfigure.AutoConfigureWebTestClient;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
+import org.springframework.test.web.reactive.server.WebTestClient;
+import org.springframework.test.web.servlet.client.RestTestClient;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+import org.testcontainers.postgresql.PostgreSQLContainer;
 
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 
 import javax.sql.DataSource;
 
@@ -127,8 +152,10 @@ public final class Cases {
         @Nested
         class Inner {
             @BiplaneTest(seeds = 1)
-            void chaos(@Value("${library.port}") int port) throws SQLException {
+            void chaos(@Value("${library.port}") int port, @Autowired DataSource bean, Sql sql)
+                    throws SQLException {
                 try (Connection pooled = pool.getConnection();
+                        Connection injected = bean.getConnection();
                         Connection own = DriverManager.getConnection(
                                 "jdbc:postgresql://127.0.0.1:" + port
                                         + "/other?socketTimeout=9&options=-c%20statement_timeout=6s")) {
@@ -137,10 +164,24 @@ public final class Cases {
                     assertThat(statementTimeout(pooled)).isEqualTo("8000");
                     assertThat(statementTimeout(own)).isEqualTo("6000");
                     pooled.createStatement().execute("CREATE TABLE t (k INT PRIMARY KEY)");
-                    own.createStatement().execute("SELECT * FROM t");
+                    assertThatThrownBy(() -> own.createStatement().execute("SELECT * FROM t"))
+                            .hasMessageContaining("does not exist");
+                    assertThat(identity(pooled)).isEqualTo("librarian@library");
+                    assertThat(identity(own)).isEqualTo("root@other");
+                    assertThat(identity(injected)).isEqualTo("librarian@library");
+                    pooled.createStatement()
+                            .execute(
+                                    "ALTER DATABASE library CONFIGURE ZONE USING gc.ttlseconds = 60");
+                    assertThat(sql.query("SELECT * FROM t WHERE k = $1", 1)).isEmpty();
+                    sql.transaction("INSERT INTO t VALUES (1)");
                 }
             }
         }
+    }
+
+    static String identity(Connection connection) {
+        return new JdbcTemplate(new SingleConnectionDataSource(connection, true))
+                .queryForObject("SELECT current_user || '@' || current_database()", String.class);
     }
 
     private static String statementTimeout(Connection connection) {
@@ -178,13 +219,23 @@ public final class Cases {
             // Biplane's level, which Spring Boot has reset to the root's.
             assertThat(LoggerFactory.getLogger("akka").isWarnEnabled()).isTrue();
         }
+
+        @BiplaneTest(seeds = 1)
+        void vacuous(@Autowired JdbcTemplate jdbc, Chaos chaos) {
+            chaos.loseCommitReply();
+            jdbc.update("INSERT INTO books VALUES ('Emma')");
+            assertThatThrownBy(() -> jdbc.execute("SELECT isbn FROM books")).isNotNull();
+        }
     }
 
     @SpringBootTest(properties = "spring.liquibase.change-log=classpath:missing.sql")
     @Nodes(1)
     public static class DoesNotStart {
-        @BiplaneTest(seeds = 1)
+        @BiplaneTest
         void test() {}
+
+        @BiplaneTest
+        void another() {}
     }
 
     @SpringBootTest(properties = "spring.liquibase.enabled=false")
@@ -216,15 +267,137 @@ public final class Cases {
     }
 
     @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT)
-    public static class WithServer {
+    public static class WithPort {
+        @LocalServerPort
+        int port;
+
         @BiplaneTest
         void test() {}
     }
 
-    @SpringBootTest
+    @SpringBootTest(
+            webEnvironment = WebEnvironment.RANDOM_PORT,
+            properties = {
+                "spring.main.web-application-type=servlet",
+                "spring.liquibase.enabled=false",
+                "server.servlet.context-path=/desk"
+            })
+    @SuppressWarnings("removal") // Existing suites use TestRestTemplate.
+    @AutoConfigureTestRestTemplate
+    @AutoConfigureRestTestClient
+    @AutoConfigureWebTestClient
+    @Import(Desk.class)
+    @Nodes(1)
+    public static class RandomPort {
+        @Autowired
+        TestRestTemplate template;
+
+        @BiplaneTest(seeds = 1)
+        void test(@Autowired RestTestClient rest, @Autowired WebTestClient web) {
+            var answer = template.getForEntity("/sum/2", String.class);
+            assertThat(answer.getBody()).isEqualTo("3");
+            assertThat(answer.getHeaders().get("Filtered")).containsExactly("yes");
+            assertThat(template.withBasicAuth("a", "b").getForObject("/sum/3", String.class))
+                    .isEqualTo("4");
+            rest.get().uri("/sum/4").exchange().expectBody(String.class).isEqualTo("5");
+            web.get().uri("/sum/5").exchange().expectBody(String.class).isEqualTo("6");
+            rest.get().uri("/sum/many").exchange().expectStatus().isEqualTo(500);
+        }
+    }
+
+    @RestController
+    static class Desk {
+        @Autowired
+        JdbcTemplate jdbc;
+
+        @Bean
+        static Filter filter() {
+            return (request, response, chain) -> {
+                ((HttpServletResponse) response).addHeader("Filtered", "yes");
+                chain.doFilter(request, response);
+            };
+        }
+
+        @GetMapping("/sum/{n}")
+        String sum(@PathVariable String n) {
+            return jdbc.queryForObject("SELECT 1 + ?::INT", String.class, n);
+        }
+    }
+
+    @SpringBootTest(properties = "spring.liquibase.enabled=false")
     @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+    @Import(Containers.class)
+    @Nodes(1)
     public static class OneInstance {
-        @BiplaneTest
-        void test() {}
+        public static final List<Reference<Object>> POOLS = new CopyOnWriteArrayList<>();
+
+        private final JdbcTemplate jdbc;
+
+        OneInstance(@Autowired JdbcTemplate jdbc) {
+            this.jdbc = Objects.requireNonNull(jdbc);
+        }
+
+        @BeforeAll
+        void add() {
+            jdbc.update("INSERT INTO books VALUES ('Emma')");
+        }
+
+        @BiplaneTest(seeds = 2)
+        void test(Sql sql, @Autowired DataSource pool) throws SQLException {
+            POOLS.add(new WeakReference<>(pool));
+            assertThat(sql.query("SELECT count(*) FROM books")).containsExactly(List.of(1L));
+            try (Connection connection = pool.getConnection()) {
+                assertThat(identity(connection)).isEqualTo("clerk@branch");
+                assertThat(connection.getNetworkTimeout()).isEqualTo(5_000);
+            }
+        }
+
+        /** JUnit still has the stores of the class. */
+        @AfterAll
+        static void forgotten() {
+            System.gc();
+            assertThat(POOLS).hasSize(2);
+            assertThat(POOLS.getFirst().get()).isNull();
+        }
+    }
+
+    static class Containers {
+        @Bean
+        @ServiceConnection
+        static PostgreSQLContainer database() {
+            return new PostgreSQLContainer("postgres:18")
+                    .withDatabaseName("branch")
+                    .withUsername("clerk")
+                    .withUrlParam("socketTimeout", "5")
+                    .withInitScript("db/changelog/books.sql");
+        }
+    }
+
+    @SpringBootTest(
+            properties = {
+                "spring.liquibase.enabled=false",
+                "spring.datasource.url=jdbc:counting:postgresql://${DB_HOST}/bank?socketTimeout=3",
+                "spring.datasource.driver-class-name=library.CountingDriver"
+            })
+    @Nodes(1)
+    public static class Wrapped {
+        @BiplaneTest(seeds = 1)
+        void test(@Autowired DataSource pool) throws SQLException {
+            try (Connection connection = pool.getConnection()) {
+                assertThat(CountingDriver.CONNECTS).hasPositiveValue();
+                assertThat(identity(connection)).isEqualTo("root@bank");
+                assertThat(connection.getNetworkTimeout()).isEqualTo(3_000);
+            }
+        }
+
+        @BiplaneTest(seeds = 1)
+        @Timeout(value = 100, unit = TimeUnit.MILLISECONDS)
+        void shorter_than_the_start() {}
+
+        @BiplaneTest(seeds = 1)
+        @Timeout(value = 100, unit = TimeUnit.MILLISECONDS)
+        void too_long(SimClock clock) {
+            clock.run("50m");
+        }
     }
 }

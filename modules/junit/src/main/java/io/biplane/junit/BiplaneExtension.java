@@ -6,6 +6,7 @@ import io.biplane.junit.bytecode.LostAssertions;
 import io.biplane.junit.bytecode.RealTimeUse;
 import io.biplane.junit.bytecode.TestCode;
 import io.biplane.junit.instance.Extensions;
+import io.biplane.junit.instance.Framework;
 import io.biplane.junit.seeds.OrphanedSeeds;
 import io.biplane.junit.sim.Expect;
 import io.biplane.junit.sim.Injected;
@@ -61,6 +62,9 @@ public final class BiplaneExtension
         TestCode whole = code.withWhatIsAllowed();
         LostAssertions.refuse(whole);
         Search search = new Search(plan, whole.lastTexts(Expect.class, "sometimes"));
+        if (plan.test().isApplication()) {
+            Extensions.removeTimeout(context);
+        }
         return invocations(search, context).onClose(Extensions.setAside(context));
     }
 
@@ -116,7 +120,11 @@ public final class BiplaneExtension
             throw new ParameterResolutionException("a @BiplaneTest is given no " + type.getName()
                     + "; " + KNOWN + Injected.types());
         }
-        return Injected.isKnown(type);
+        // The application's own DataSource or ExecutorService, if the test asks for a bean.
+        return Injected.isKnown(type)
+                && (type.getName().startsWith("io.biplane.")
+                        || Framework.of(context).stream()
+                                .noneMatch(one -> one.resolves(parameter, context)));
     }
 
     /** Another extension may know a type that this one does not; when none does, JUnit says so. */

@@ -1,10 +1,13 @@
 package io.biplane.junit;
 
+import io.biplane.junit.instance.Framework;
 import io.biplane.junit.instance.TestBody;
 import io.biplane.junit.seeds.Found;
 import io.biplane.junit.seeds.OmittedSteps;
 import io.biplane.junit.seeds.OrphanedSeeds;
+import io.biplane.junit.seeds.SharedBudget;
 import io.biplane.junit.seeds.SkippedVariant;
+import io.biplane.junit.shrink.Part;
 import io.biplane.junit.sim.Claims;
 import io.biplane.runner.swarm.SwarmRun;
 
@@ -12,6 +15,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.AssertionFailedError;
 import org.opentest4j.TestAbortedException;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -32,6 +36,7 @@ import java.util.stream.LongStream;
  */
 final class Search {
     private static final double NANOS_PER_SECOND = 1e9;
+    private static final System.Logger LOG = System.getLogger(Search.class.getName());
 
     private final TestPlan plan;
     private final Claims claims = new Claims();
@@ -123,7 +128,12 @@ final class Search {
     void run(ExtensionContext context) {
         OrphanedSeeds.warn(plan.folders().corpus(), BiplaneTest.class, context);
         startedAt = System.nanoTime();
-        List<TrialResult> all = results(context);
+        FailedStart.refuseKnown(context);
+        TestBody body = new TestBody(context);
+        List<TrialResult> all;
+        try (SharedBudget shared = new SharedBudget(context)) {
+            all = results(body, shared, context);
+        }
         long tookNanos = System.nanoTime() - startedAt;
         List<TrialResult> results =
                 all.stream().filter(one -> isAskedFor(one.seed())).toList();
@@ -134,7 +144,19 @@ final class Search {
                 results.size() + " of " + plan.seeds()
                         + (skipped.isEmpty() ? "" : ", " + skipped.size() + " skipped"));
         claims.publishUncaught(context);
-        if (results.size() < plan.seeds()) {
+        if (plan.test().isApplication()) {
+            context.publishReportEntry("biplane.times", body.times().perRun());
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    plan.test() + ", per run: " + body.times().perRun());
+        }
+        boolean isCutShort = results.size() < plan.seeds();
+        if (isCutShort && !isBudgetOver()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    plan.test() + " ran " + results.size() + " of " + plan.seeds()
+                            + " seeds within biplane.budget");
+        } else if (isCutShort) {
             throw failure(String.format(
                     java.util.Locale.ROOT,
                     "ran out: the budget ended after %d of %d seeds (this machine runs %.2f per"
@@ -147,14 +169,40 @@ final class Search {
             throw skipped.get(0);
         }
         if (results.stream().noneMatch(TrialResult::isBroken)) {
-            refuseWhatShowsNothing(results);
-            missOmittedSteps(context);
+            try {
+                refuseWhatShowsNothing(results);
+                missOmittedSteps(results.size(), context);
+            } catch (AssertionFailedError little) {
+                if (results.stream().anyMatch(one -> one.verdict() == SwarmRun.Verdict.RAN_OUT)) {
+                    throw little;
+                }
+                if (isCutShort) {
+                    throw new TestAbortedException(
+                            "biplane.budget ended the search early; " + little.getMessage());
+                }
+                throw plan.test().isApplication() ? explained(little, body, context) : little;
+            }
         }
     }
 
-    private void missOmittedSteps(ExtensionContext context) {
-        OmittedSteps omitted =
-                OmittedSteps.of(plan.file(), plan.scenario().swarmed(), plan.seeds());
+    /** Adds what the application did in one seed, which is often why nothing was tested. */
+    private AssertionFailedError explained(
+            AssertionFailedError vacuous, TestBody body, ExtensionContext context) {
+        long seed = plan.firstSeed();
+        Path folder = plan.folders().report(plan.test().ofPackage(), seed);
+        Trial.Run run = SeedInvocation.reported(
+                plan, new Trial(plan, body, new Claims()), seed, Part.WHOLE, folder);
+        StringBuilder text = new StringBuilder(String.valueOf(vacuous.getMessage()));
+        Framework.of(context)
+                .forEach(one -> one.whyNothingCommits(context)
+                        .ifPresent(why -> text.append("\n").append(why)));
+        return failure(text + "\n\nSeed " + seed + ":" + run.connections() + "\n\nreport  "
+                + folder.resolve("report.html") + "\n");
+    }
+
+    private void missOmittedSteps(int seedCount, ExtensionContext context) {
+        OmittedSteps omitted = OmittedSteps.of(
+                plan.file(), plan.scenario().swarmed(), plan.firstSeed(), seedCount);
         if (!omitted.steps().isEmpty()) {
             context.publishReportEntry("biplane.omitted", String.join(", ", omitted.steps()));
         }
@@ -201,27 +249,30 @@ final class Search {
 
     /** A kept seed may lie beyond: it counts for nothing that the test's seeds are to show. */
     private boolean isAskedFor(long seed) {
-        return 1 <= seed && seed <= plan.seeds();
+        return plan.firstSeed() <= seed && seed <= plan.lastSeed();
     }
 
     /** In the order of seeds, however many run at a time and whichever were kept. */
-    private List<TrialResult> results(ExtensionContext context) {
-        TestBody body = new TestBody(context);
+    private List<TrialResult> results(
+            TestBody body, SharedBudget shared, ExtensionContext context) {
         ExecutorService threads =
                 Executors.newFixedThreadPool(plan.folders().jobs(), Search::thread);
         Map<Long, Future<Optional<TrialResult>>> pending = new LinkedHashMap<>();
         try {
-            long first = kept.isEmpty() ? 1 : kept.getFirst();
-            pending.put(first, threads.submit(() -> firstResult(first, body)));
+            long first = kept.isEmpty() ? plan.firstSeed() : kept.getFirst();
+            pending.put(first, threads.submit(() -> firstResult(first, body, context)));
             if (plan.test().isApplication()) {
                 // Alone, or other seeds would race with it for the static fields.
                 pending.get(first).get();
             }
             LongStream.concat(
                             kept.stream().mapToLong(seed -> seed),
-                            LongStream.rangeClosed(1, plan.seeds()))
+                            LongStream.rangeClosed(plan.firstSeed(), plan.lastSeed()))
                     .forEach(seed -> pending.computeIfAbsent(
-                            seed, _ -> threads.submit(() -> result(seed, body))));
+                            seed,
+                            _ -> threads.submit(() -> isLeftOut(seed, shared)
+                                    ? Optional.empty()
+                                    : Optional.of(run(seed, body, claims).result()))));
             List<TrialResult> results = new ArrayList<>();
             for (Future<Optional<TrialResult>> one : pending.values()) {
                 Optional<TrialResult> result = one.get();
@@ -267,23 +318,33 @@ final class Search {
 
     /**
      * An application's first run sets static fields, such as a random id, and so takes other random
-     * values than its seed does later. The second run counts, unless only the first one fails.
+     * values than its seed does later. If it fails, or digests are compared, it runs again. The
+     * second run counts, unless only the first one fails.
      */
-    private Optional<TrialResult> firstResult(long seed, TestBody body) {
-        if (!plan.test().isApplication()) {
-            return result(seed, body);
+    private Optional<TrialResult> firstResult(long seed, TestBody body, ExtensionContext context) {
+        boolean repeats = plan.test().isApplication() && TestPlan.wantsDigests(context);
+        Trial.Run first = run(seed, body, repeats ? new Claims() : claims);
+        FailedStart.refuse(plan, first, context);
+        TrialResult cold = first.result();
+        if (!repeats && !(plan.test().isApplication() && cold.isBroken())) {
+            return Optional.of(cold);
         }
-        TrialResult cold = new Trial(plan, body, new Claims()).run(seed);
-        return result(seed, body).map(warm -> cold.isBroken() && !warm.isBroken() ? cold : warm);
+        TrialResult warm = run(seed, body, repeats ? claims : new Claims()).result();
+        return Optional.of(cold.isBroken() && !warm.isBroken() ? cold : warm);
     }
 
-    /** Empty when the budget has ended, which stops neither the first seed nor a kept one. */
-    private Optional<TrialResult> result(long seed, TestBody body) {
-        if (seed > 1 && !kept.contains(seed) && isBudgetOver()) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                new Trial(plan, body, isAskedFor(seed) ? claims : new Claims()).run(seed));
+    /** No budget stops a kept seed or the first one. The JVM's also spares the first new one. */
+    private boolean isLeftOut(long seed, SharedBudget shared) {
+        return !kept.contains(seed)
+                && (seed > plan.firstSeed() && isBudgetOver()
+                        || shared.isOver()
+                                && LongStream.range(plan.firstSeed(), seed)
+                                        .anyMatch(earlier -> !kept.contains(earlier)));
+    }
+
+    private Trial.Run run(long seed, TestBody body, Claims counted) {
+        return new Trial(plan, body, isAskedFor(seed) ? counted : new Claims())
+                .run(seed, Part.WHOLE, Optional.empty());
     }
 
     /** Whoever waits for the seeds may be ended by a time-out; they must not outlive it. */

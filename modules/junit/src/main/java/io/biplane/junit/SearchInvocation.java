@@ -11,7 +11,7 @@ import java.util.List;
 record SearchInvocation(Search search) implements TestTemplateInvocationContext {
     @Override
     public String getDisplayName(int invocationIndex) {
-        return "seeds 1 to " + search.plan().seeds();
+        return "seeds " + search.plan().firstSeed() + " to " + search.plan().lastSeed();
     }
 
     @Override

@@ -218,10 +218,15 @@ record SeedInvocation(
     }
 
     private Run reported(Trial trial, Part part, Path folder) {
+        return reported(plan, trial, wanted.seed(), part, folder);
+    }
+
+    /** Runs a seed, and writes its report. */
+    static Run reported(TestPlan plan, Trial trial, long seed, Part part, Path folder) {
         try {
             Folders.makeEmpty(folder);
-            TestFolder.mark(folder, FailureText.replay(plan.test(), wanted.seed(), part));
-            Run run = trial.run(wanted.seed(), part, Optional.of(folder));
+            TestFolder.mark(folder, FailureText.replay(plan.test(), seed, part));
+            Run run = trial.run(seed, part, Optional.of(folder));
             if (run.result().run().isPresent()) {
                 for (ReportWriter writer : ReportWriter.installed()) {
                     writer.write(run.result().run().get(), folder);

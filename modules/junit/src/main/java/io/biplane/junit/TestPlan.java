@@ -51,13 +51,15 @@ record TestPlan(
     /**
      * Which seeds run.
      *
-     * @param count how many, from 1 on
+     * @param first the lowest
+     * @param count how many
      * @param only what runs alone
      * @param budgetNanos real time after which no further seed begins; {@link Long#MAX_VALUE} for
      *     none
      * @param isPinned whether the test itself names its only seed, so that no other shows anything
      */
-    record SeedRange(int count, Optional<Wanted> only, long budgetNanos, boolean isPinned) {}
+    record SeedRange(
+            long first, int count, Optional<Wanted> only, long budgetNanos, boolean isPinned) {}
 
     /** One seed, or some of its run. */
     record Wanted(long seed, Part part) {}
@@ -98,12 +100,16 @@ record TestPlan(
         refuseOtherKinds(name, method);
         refuseConcurrent(name, context);
         for (Class<?> type : name.classes()) {
-            refuseSharedInstance(name, type);
+            if (frameworks.isEmpty()) {
+                refuseSharedInstance(name, type);
+            }
             refuseTemplate(name, type);
         }
         BiplaneTest test = elements.nearest(BiplaneTest.class).orElseThrow().annotation();
         Optional<Seed> seed = AnnotationSupport.findAnnotation(method, Seed.class);
-        long seeds = Setting.number(context, "biplane.seeds", 1, SEEDS_MAX).orElse(test.seeds());
+        Setting.Range range = Setting.range(context, "biplane.seeds", SEEDS_MAX)
+                .orElse(new Setting.Range(1, test.seeds()));
+        int seeds = range.count();
         if (seeds < 1) {
             throw refused(
                     name, "@BiplaneTest(seeds = " + seeds + "): at least one seed has to run");
@@ -120,7 +126,8 @@ record TestPlan(
                 name,
                 scenario(elements, name),
                 new SeedRange(
-                        (int) seeds,
+                        range.first(),
+                        seeds,
                         only(
                                 name,
                                 only.isPresent()
@@ -334,6 +341,14 @@ record TestPlan(
         return range.count();
     }
 
+    long firstSeed() {
+        return range.first();
+    }
+
+    long lastSeed() {
+        return range.first() + range.count() - 1;
+    }
+
     /** What runs alone. */
     Optional<Wanted> only() {
         return range.only();
@@ -355,12 +370,16 @@ record TestPlan(
 
     /** Reports a run's digest if {@code biplane.digests} is set. */
     void publishDigest(TrialResult result, ExtensionContext context) {
-        if (context.getConfigurationParameter("biplane.digests", Boolean::valueOf)
-                .orElse(false)) {
+        if (wantsDigests(context)) {
             context.publishReportEntry(
                     "biplane.digest",
                     test + " seed " + result.seed() + ": " + String.join(" ", result.digests()));
         }
+    }
+
+    static boolean wantsDigests(ExtensionContext context) {
+        return context.getConfigurationParameter("biplane.digests", Boolean::valueOf)
+                .orElse(false);
     }
 
     /** Seeds that failed once. */

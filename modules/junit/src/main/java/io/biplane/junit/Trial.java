@@ -137,8 +137,9 @@ final class Trial {
      * @param folder where a full report is wanted; it exists
      */
     Run run(long seed, Part part, Optional<Path> folder) {
-        return QuietLogs.during(() ->
-                SeedThread.call(plan.test() + ": seed " + seed, () -> runHere(seed, part, folder)));
+        return QuietLogs.during(() -> SeedThread.call(
+                plan.test() + ": seed " + seed,
+                () -> body.times().measure(() -> runHere(seed, part, folder))));
     }
 
     private Run runHere(long seed, Part part, Optional<Path> folder) {

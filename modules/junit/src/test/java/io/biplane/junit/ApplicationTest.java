@@ -155,7 +155,7 @@ class ApplicationTest {
     @Test
     void only_what_the_agent_does_not_cover_is_refused() {
         assertThat(failure("uses_what_is_not_covered"))
-                .contains("Calendar.getInstance")
+                .contains("RandomGenerator.getDefault")
                 .doesNotContain("Thread.sleep");
     }
 }

@@ -1,5 +1,8 @@
 package io.biplane.spring;
 
+import io.biplane.junit.instance.ApplicationDidNotStart;
+import io.biplane.junit.instance.SeedTimes;
+
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.BootstrapUtils;
@@ -37,21 +40,27 @@ final class SeedContexts extends DefaultCacheAwareContextLoaderDelegate implemen
             return super.loadContext(configuration);
         } catch (IllegalStateException failed) {
             Throwable cause = Objects.requireNonNullElse(failed.getCause(), failed);
-            throw new IllegalStateException("the application did not start: " + cause, cause);
+            throw new ApplicationDidNotStart(cause);
         }
     }
 
     @Override
     protected ApplicationContext loadContextInternal(MergedContextConfiguration configuration)
             throws Exception {
-        ApplicationContext context = super.loadContextInternal(configuration);
-        loaded.add((ConfigurableApplicationContext) context);
-        return context;
+        try (var _ = SeedTimes.of(SeedTimes.Phase.CONTEXT)) {
+            ApplicationContext context = super.loadContextInternal(configuration);
+            loaded.add((ConfigurableApplicationContext) context);
+            return context;
+        }
     }
 
-    /** Closes children before their parents. */
+    /** Closes children before their parents, and forgets them: JUnit's store outlives the seed. */
     @Override
     public void close() {
-        loaded.reversed().forEach(ConfigurableApplicationContext::close);
+        try (var _ = SeedTimes.of(SeedTimes.Phase.CONTEXT)) {
+            loaded.reversed().forEach(ConfigurableApplicationContext::close);
+        }
+        loaded.clear();
+        getContextCache().clear();
     }
 }

@@ -76,9 +76,8 @@ class SpringTest {
     @Test
     void each_run_has_its_own_context_inside_the_simulation() {
         assertPasses(Cases.Features.class, 1);
-        // The first of the two seeds runs twice.
         assertThat(Library.EVENTS)
-                .isEqualTo(Collections.nCopies(3, IN_A_SEED).stream()
+                .isEqualTo(Collections.nCopies(2, IN_A_SEED).stream()
                         .flatMap(List::stream)
                         .toList());
     }
@@ -104,15 +103,23 @@ class SpringTest {
     }
 
     @Test
-    void a_slice_uses_the_simulated_cluster() {
-        assertPasses(Cases.Slice.class, 1);
+    void a_slice_uses_the_simulated_cluster_and_explains_why_no_commit_is_struck() {
+        TestExecutionSummary summary = run(Cases.Slice.class);
+
+        assertThat(summary.getTestsSucceededCount()).isOne();
+        assertThat(summary.getFailures().getFirst().getException())
+                .hasMessageContainingAll(
+                        "vacuous", "@Transactional rolls back", "SELECT isbn", "report.html");
     }
 
     @Test
-    void a_context_that_does_not_start_shows_the_cause() {
-        assertThat(failure(Cases.DoesNotStart.class))
-                .hasMessageContainingAll("missing.sql", "was not found", "repeated exactly")
-                .hasMessageNotContaining("MergedContextConfiguration");
+    void a_context_that_does_not_start_is_tried_once_and_shows_the_cause() {
+        assertThat(run(Cases.DoesNotStart.class).getFailures())
+                .hasSize(2)
+                .allSatisfy(one -> assertThat(one.getException())
+                        .hasMessageContainingAll("missing.sql", "was not found")
+                        .hasMessageNotContaining("MergedContextConfiguration"));
+        assertThat(Library.EVENTS).isEqualTo(IN_A_SEED);
     }
 
     @Test
@@ -127,17 +134,32 @@ class SpringTest {
     }
 
     @Test
-    void a_real_web_server_is_refused() {
-        assertThat(failure(Cases.WithServer.class))
-                .hasMessageContainingAll("RANDOM_PORT", "@AutoConfigureMockMvc");
+    void a_test_that_needs_the_port_of_a_server_is_refused() {
+        assertThat(failure(Cases.WithPort.class))
+                .hasMessageContainingAll("@LocalServerPort", "TestRestTemplate");
         assertThat(Library.EVENTS).isEmpty();
     }
 
     @Test
-    void a_context_outside_the_simulation_is_refused() {
-        assertThat(failure(Cases.OneInstance.class))
-                .rootCause()
-                .hasMessageContaining("remove @TestInstance(PER_CLASS)");
-        assertThat(Library.EVENTS).isEmpty();
+    void the_clients_of_a_random_port_need_no_server() {
+        assertPasses(Cases.RandomPort.class, 1);
+    }
+
+    @Test
+    void a_class_with_one_instance_and_a_container_starts_only_in_seeds_and_keeps_none() {
+        assertPasses(Cases.OneInstance.class, 1);
+        assertThat(Library.EVENTS).hasSize(4).isSubsetOf(IN_A_SEED);
+    }
+
+    @Test
+    void a_wrapping_driver_stays_and_a_timeout_is_for_the_method_alone() {
+        TestExecutionSummary summary = run(Cases.Wrapped.class);
+
+        assertThat(summary.getFailures())
+                .map(one -> one.getException().getMessage())
+                .singleElement()
+                .asString()
+                .contains("too_long", "timed out after 100 ms");
+        assertThat(summary.getTestsSucceededCount()).isEqualTo(2);
     }
 }

@@ -18,7 +18,9 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.ZoneId;
+import java.util.Calendar;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
@@ -65,6 +67,7 @@ public final class Replacements {
     private static final Call MILLIS = Call.of(TimeHooks.class, "currentTimeMillis");
     private static final Call CLOCK = Call.of(TimeHooks.class, "systemDefaultZone");
     private static final Call ZONED_CLOCK = Call.of(TimeHooks.class, "system", ZoneId.class);
+    private static final Call SET_TO_NOW = Call.of(TimeHooks.class, "setToNow", Calendar.class);
     private static final Call GENERATOR = Call.of(RandomHooks.class, "generator", Object.class);
     private static final Call IS_SIMULATED = Call.of(ExecutorHooks.class, "isSimulated");
     private static final Call COMMON_POOL = Call.of(ExecutorHooks.class, "commonPool");
@@ -72,6 +75,7 @@ public final class Replacements {
             Call.of(ReflectionHooks.class, "operands", Method.class, Object.class, Object[].class);
     private static final Call CONSTRUCTOR =
             Call.of(ReflectionHooks.class, "constructor", Constructor.class);
+    private static final Call DEFAULTS = Call.of(Redirect.class, "defaults", Properties.class);
     private static final Call REDIRECT = Call.of(Redirect.class, "apply", Properties.class);
 
     /** Of the methods that are replaced without a hook of the same name. */
@@ -159,7 +163,7 @@ public final class Replacements {
             return new Inline(code -> newInstance(call, code));
         }
         if (call.name().equals("parseURL") && call.owner().equals("org/postgresql/Driver")) {
-            return sequence(call, REDIRECT);
+            return sequence(DEFAULTS, call, REDIRECT);
         }
         if (call.name().equals("now") && call.owner().startsWith("java/time/")) {
             return ofNow(call);
@@ -180,9 +184,27 @@ public final class Replacements {
         if (SUBSTITUTE_NAMES.containsKey(call.owner())) {
             return new Inline(call.on(substitute(call.owner()))::emit);
         }
+        if (call.owner().equals("java/util/GregorianCalendar")
+                && !call.descriptor().startsWith("(I")) {
+            return new Inline(code -> calendar(call, code));
+        }
         return call.owner().equals("java/util/Date") && call.descriptor().equals("()V")
                 ? sequence(MILLIS, call.withLast(long.class))
                 : null;
+    }
+
+    /** Copies the new calendar below the constructor's arguments, and sets its time afterwards. */
+    private static void calendar(Call constructor, MethodVisitor code) {
+        List<Integer> copy = switch (Type.getArgumentCount(constructor.descriptor())) {
+            case 0 -> List.of(Opcodes.DUP);
+            case 1 -> List.of(Opcodes.SWAP, Opcodes.DUP_X1, Opcodes.SWAP);
+            default ->
+                List.of(Opcodes.DUP2_X1, Opcodes.POP2, Opcodes.DUP_X2, Opcodes.DUP_X2, Opcodes.POP);
+        };
+        copy.forEach(code::visitInsn);
+        constructor.emit(code);
+        SET_TO_NOW.emit(code);
+        code.visitInsn(Opcodes.POP);
     }
 
     /** Each {@code now()} and {@code now(ZoneId)} has an overload that takes a clock. */
@@ -197,11 +219,8 @@ public final class Replacements {
                 : null;
     }
 
-    private static Replacement sequence(Call first, Call second) {
-        return new Inline(code -> {
-            first.emit(code);
-            second.emit(code);
-        });
+    private static Replacement sequence(Call... calls) {
+        return new Inline(code -> List.of(calls).forEach(call -> call.emit(code)));
     }
 
     /** Passes the three operands through the hook, and unpacks the array that it returns. */

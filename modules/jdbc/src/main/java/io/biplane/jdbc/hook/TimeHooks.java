@@ -5,10 +5,14 @@ import io.biplane.jdbc.thread.Turns;
 
 import java.sql.DriverManager;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.Calendar;
+import java.util.Locale;
+import java.util.TimeZone;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Clocks, and JVM-wide settings of time that would otherwise leak into a run. */
@@ -43,6 +47,47 @@ public final class TimeHooks {
     @Replaces(staticOf = InstantSource.class)
     public static InstantSource system() {
         return systemUTC();
+    }
+
+    @Replaces(staticOf = Calendar.class)
+    public static Calendar getInstance() {
+        return setToNow(Calendar.getInstance());
+    }
+
+    @Replaces(staticOf = Calendar.class)
+    public static Calendar getInstance(TimeZone zone) {
+        return setToNow(Calendar.getInstance(zone));
+    }
+
+    @Replaces(staticOf = Calendar.class)
+    public static Calendar getInstance(Locale locale) {
+        return setToNow(Calendar.getInstance(locale));
+    }
+
+    @Replaces(staticOf = Calendar.class)
+    public static Calendar getInstance(TimeZone zone, Locale locale) {
+        return setToNow(Calendar.getInstance(zone, locale));
+    }
+
+    @Replaces(staticOf = Clock.class)
+    public static Clock tickMillis(ZoneId zone) {
+        return Clock.tick(system(zone), Duration.ofMillis(1));
+    }
+
+    @Replaces(staticOf = Clock.class)
+    public static Clock tickSeconds(ZoneId zone) {
+        return Clock.tick(system(zone), Duration.ofSeconds(1));
+    }
+
+    @Replaces(staticOf = Clock.class)
+    public static Clock tickMinutes(ZoneId zone) {
+        return Clock.tick(system(zone), Duration.ofMinutes(1));
+    }
+
+    /** Gives the thread's time to a new calendar, which has read the real clock. */
+    public static Calendar setToNow(Calendar calendar) {
+        calendar.setTimeInMillis(Clocks.currentTimeMillis());
+        return calendar;
     }
 
     /** HikariCP sets this, and pgjdbc then connects on another thread. Each run has its own. */

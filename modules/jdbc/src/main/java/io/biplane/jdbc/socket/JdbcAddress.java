@@ -16,8 +16,9 @@ import javax.sql.DataSource;
  * @param virtualCluster its name within its cluster
  * @param process connections leave from the machine of the process that {@link Sockets#add} has
  *     given this number, or for 0 from that of the thread that opens them
+ * @param database within the virtual cluster
  */
-public record JdbcAddress(String port, String virtualCluster, int process) {
+public record JdbcAddress(String port, String virtualCluster, int process, String database) {
     /** Stands between the port and the process in the argument of the socket factory. */
     static final String FROM = "@";
 
@@ -30,7 +31,8 @@ public record JdbcAddress(String port, String virtualCluster, int process) {
     /** A URL for pgjdbc. Its host name is never resolved. */
     public String url() {
         String argument = port + (process == 0 ? "" : FROM + process);
-        return "jdbc:postgresql://biplane.invalid:26257/defaultdb?user=root&sslmode=disable"
+        return "jdbc:postgresql://biplane.invalid:26257/" + encoded(database)
+                + "?user=root&sslmode=disable"
                 + "&gssEncMode=disable&" + VIRTUAL_CLUSTER + "=" + encoded(virtualCluster)
                 + "&socketFactory=" + SimSocketFactory.class.getName()
                 + (argument.isEmpty() ? "" : "&socketFactoryArg=" + encoded(argument));

@@ -8,8 +8,17 @@ import java.net.URI;
 import java.util.Objects;
 import java.util.Properties;
 
-/** Sends a run's pgjdbc connections to the simulated cluster, whatever their URL names. */
+/**
+ * Sends a run's pgjdbc connections to the simulated cluster, whatever host their URL names. Each
+ * keeps its database, user and parameters.
+ */
 public final class Redirect {
+    /** The host of a redirected connection, whose database and user are created on first use. */
+    static final String HOST = "redirected.invalid";
+
+    /** For a user whose data source has none, since only {@code root} logs in without one. */
+    private static final String PASSWORD = "biplane";
+
     private Redirect() {}
 
     /**
@@ -19,13 +28,33 @@ public final class Redirect {
     public static void allTo(String url) {
         URI address = URI.create(url.substring("jdbc:".length()));
         Properties target = target(Objects.requireNonNull(Turns.current()));
-        target.setProperty("PGHOST", address.getHost());
+        target.setProperty("PGHOST", HOST);
         target.setProperty("PGPORT", String.valueOf(address.getPort()));
-        target.setProperty("PGDBNAME", address.getPath().substring(1));
         for (String parameter : address.getQuery().split("&")) {
             String[] pair = parameter.split("=", 2);
             target.setProperty(pair[0], pair[1]);
         }
+        target.remove("user");
+    }
+
+    /**
+     * The agent passes the defaults of each URL through this, before pgjdbc parses it. pgjdbc's own
+     * default user is the operating system's, which would make a run depend on the machine.
+     */
+    public static @Nullable Properties defaults(@Nullable Properties given) {
+        Turns turns = Turns.current();
+        // Only Driver.connect passes a user, in a copy of the caller's properties.
+        if (turns == null
+                || target(turns).isEmpty()
+                || given == null
+                || given.getProperty("user") == null) {
+            return given;
+        }
+        given.putIfAbsent("user", "root");
+        if (given.getProperty("password", "").isEmpty()) {
+            given.setProperty("password", PASSWORD);
+        }
+        return given;
     }
 
     /**

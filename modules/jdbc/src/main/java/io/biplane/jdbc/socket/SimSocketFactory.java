@@ -1,5 +1,7 @@
 package io.biplane.jdbc.socket;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -21,6 +23,9 @@ public final class SimSocketFactory extends SocketFactory {
     /** In seconds. pgjdbc rejects a bad value before it asks for a socket. */
     private final String connectTimeout;
 
+    /** Null unless the connection has been redirected. */
+    private final @Nullable Login login;
+
     /** Called by pgjdbc with the properties of the connection. */
     public SimSocketFactory(Properties properties) {
         String[] argument =
@@ -28,15 +33,22 @@ public final class SimSocketFactory extends SocketFactory {
         this.port = argument[0];
         this.process = argument.length == 1 ? 0 : Integer.parseInt(argument[1]);
         this.connectTimeout = properties.getProperty("connectTimeout", DEFAULT_CONNECT_TIMEOUT);
+        this.login = Redirect.HOST.equals(properties.getProperty("PGHOST"))
+                ? new Login(
+                        properties.getProperty("PGDBNAME", "defaultdb"),
+                        properties.getProperty("user", "root"),
+                        properties.getProperty("password", ""))
+                : null;
     }
 
     @Override
     public Socket createSocket() throws IOException {
-        return Sockets.current()
-                .open(
-                        port,
-                        process,
-                        NetworkWaits.timeout(1_000L * Integer.parseInt(connectTimeout)));
+        Sockets sockets = Sockets.current();
+        if (login != null) {
+            sockets.prepare(login);
+        }
+        return sockets.open(
+                port, process, NetworkWaits.timeout(1_000L * Integer.parseInt(connectTimeout)));
     }
 
     @Override

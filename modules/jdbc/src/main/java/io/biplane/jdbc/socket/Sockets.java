@@ -43,6 +43,9 @@ public final class Sockets {
         /** The application has read bytes from a node. */
         void answered();
 
+        /** Creates the database and the user of a redirected connection, unless they exist. */
+        void prepare(Login login) throws SocketException;
+
         /** The test has misused a connection. Called on any thread. */
         void misused(String message);
     }
@@ -111,6 +114,11 @@ public final class Sockets {
                 .filter(socket -> socket.process() == dead)
                 .forEach(SimSocket::abandon);
         open.values().removeIf(socket -> socket.process() == dead);
+    }
+
+    void prepare(Login login) throws SocketException {
+        checkCaller();
+        listener.prepare(login);
     }
 
     SimSocket open(String port, int from, long connectTimeoutNanos) throws IOException {

@@ -1,6 +1,9 @@
 package io.biplane.jdbc.thread;
 
+import org.jspecify.annotations.Nullable;
+
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -18,6 +21,7 @@ public final class Watchdog {
     private static final long CPU_NANOS_MAX = 120_000_000_000L;
 
     private final Turns turns;
+    private volatile @Nullable Limit limit;
     private long progress = -1;
     private int idleChecks;
     private long firstCpuNanos;
@@ -25,6 +29,25 @@ public final class Watchdog {
 
     public Watchdog(Turns turns) {
         this.turns = turns;
+        turns.local(Watchdog.class, Watchdog.class, () -> this);
+    }
+
+    private record Limit(Duration timeout, long sinceNanos) {}
+
+    /**
+     * Limits the real time of the test method that this thread is about to call, until the result
+     * is run. It does nothing outside an application's run.
+     */
+    public static Runnable limit(Duration timeout) {
+        Turns turns = Turns.current();
+        if (turns == null) {
+            return () -> {};
+        }
+        Watchdog watchdog = turns.local(Watchdog.class, Watchdog.class, () -> {
+            throw new IllegalStateException("the run has no watchdog");
+        });
+        watchdog.limit = new Limit(timeout, System.nanoTime());
+        return () -> watchdog.limit = null;
     }
 
     /**
@@ -33,6 +56,13 @@ public final class Watchdog {
      * @return the cause, the fix and the stacks if it is stuck
      */
     public Optional<String> check() {
+        Limit current = limit;
+        if (current != null
+                && System.nanoTime() - current.sinceNanos() > current.timeout().toNanos()
+                && !isDebugged()) {
+            return abandon("the test method timed out after "
+                    + current.timeout().toMillis() + " ms of real time. Raise JUnit's timeout");
+        }
         Thread holder = turns.holder().thread();
         long cpuNanos = cpuNanos(holder);
         if (progress != turns.progress()) {
@@ -54,8 +84,11 @@ public final class Watchdog {
                         + " future, in a package that the agent does not exclude"
                 : "never waits, so no other thread runs and no time passes. Add Thread.sleep or"
                         + " Thread.onSpinWait to its loop";
-        String message =
-                "thread '" + holder.getName() + "' " + why + "\n" + Stacks.of(turns.threads());
+        return abandon("thread '" + holder.getName() + "' " + why);
+    }
+
+    private Optional<String> abandon(String why) {
+        String message = why + "\n" + Stacks.of(turns.threads());
         turns.abandon();
         return Optional.of(message);
     }

@@ -11,6 +11,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The extensions that JUnit has registered for a test. Jupiter has no API for them, so this class
@@ -18,6 +19,8 @@ import java.util.Optional;
  */
 @NullMarked
 public final class Extensions {
+    private static final String TIMEOUT = "org.junit.jupiter.engine.extension.TimeoutExtension";
+
     private Extensions() {}
 
     /** In the order of registration, and each {@link StandIn} as its original. */
@@ -46,6 +49,30 @@ public final class Extensions {
             }
         }
         return StandIn.activate();
+    }
+
+    /**
+     * The same for the one instance of a {@code PER_CLASS} class, which JUnit is about to create.
+     */
+    public static Runnable setAsideForClass(ExtensionContext ofClass) {
+        Object registry = registry(ofClass);
+        Method child = ReflectionSupport.findMethod(
+                        registry.getClass(),
+                        "createRegistryFrom",
+                        registry.getClass(),
+                        Stream.class)
+                .orElseThrow();
+        replaceByStandIns(
+                registry, ReflectionSupport.invokeMethod(child, null, registry, Stream.empty()));
+        return StandIn.activate();
+    }
+
+    /** Keeps JUnit from timing a test's whole search; {@link MethodTimeout} times each seed. */
+    public static void removeTimeout(ExtensionContext template) {
+        entries(registry(template))
+                .removeIf(entry -> extension(entry)
+                        .filter(one -> one.getClass().getName().equals(TIMEOUT))
+                        .isPresent());
     }
 
     /**

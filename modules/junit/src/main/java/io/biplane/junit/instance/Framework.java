@@ -3,6 +3,7 @@ package io.biplane.junit.instance;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
 
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,12 @@ public interface Framework {
 
     /** Why a test class cannot run in a simulation, with the fix. */
     Optional<String> problem(Class<?> testClass);
+
+    /** Whether the framework's extension claims a parameter. */
+    boolean resolves(ParameterContext parameter, ExtensionContext context);
+
+    /** Why a test can commit nothing, with the fix; empty if it can. */
+    Optional<String> whyNothingCommits(ExtensionContext test);
 
     /**
      * Prepares a seed, on its thread and before its instance is created. What it stores is closed

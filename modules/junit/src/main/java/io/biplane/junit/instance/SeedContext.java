@@ -75,6 +75,18 @@ final class SeedContext {
         return closings;
     }
 
+    /**
+     * Forgets the seed's objects, since an extension may keep a view in a store of its class.
+     *
+     * @return what was thrown
+     */
+    List<Throwable> end() {
+        List<Throwable> all = List.copyOf(thrown);
+        List.of(instances, extensions, thrown).forEach(List::clear);
+        values.clear();
+        return all;
+    }
+
     private @Nullable Object call(
             ExtensionContext real, Object proxy, Method method, Object[] arguments)
             throws Throwable {

@@ -44,14 +44,16 @@ record StandIn(Extension extension) implements InvocationHandler {
 
     /** Activates all stand-ins on this thread, until the result is run. */
     static Runnable activate() {
+        boolean wasActive = IS_ACTIVE.get();
         IS_ACTIVE.set(true);
-        return IS_ACTIVE::remove;
+        return () -> IS_ACTIVE.set(wasActive);
     }
 
     /** Those of JUnit itself only handle annotations such as {@code @Timeout}, and stay. */
     static boolean isNeededFor(Extension extension) {
         return PER_SEED.stream().anyMatch(callback -> callback.isInstance(extension))
                 && original(extension) == extension
+                && !extension.getClass().getName().equals("io.biplane.junit.SharedInstance")
                 && !extension.getClass().getName().startsWith("org.junit.jupiter.engine.");
     }
 

@@ -1,6 +1,10 @@
 package io.biplane.junit.instance;
 
+import io.biplane.jdbc.thread.Watchdog;
+
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -37,6 +41,7 @@ public final class TestBody {
 
     private final ExtensionContext context;
     private final List<Framework> frameworks;
+    private final SeedTimes times = new SeedTimes();
 
     /** Of each class that has an instance, the outermost first. */
     private final List<ExtensionContext> classContexts = new ArrayList<>();
@@ -77,6 +82,17 @@ public final class TestBody {
 
     /** The same, with an action between the test method and what comes after it. */
     public Optional<Throwable> run(Runnable afterMethod) {
+        try (var _ = SeedTimes.of(SeedTimes.Phase.TEST)) {
+            return runSeed(afterMethod);
+        }
+    }
+
+    /** Of all runs of this body. */
+    public SeedTimes times() {
+        return times;
+    }
+
+    private Optional<Throwable> runSeed(Runnable afterMethod) {
         SeedContext seed = new SeedContext(
                 context,
                 frameworks.stream()
@@ -87,15 +103,31 @@ public final class TestBody {
                 framework.begin(seed.view(), TestElements.of(context).classes());
             }
             instantiate(seed);
+            seed.instances.forEach(instance -> invokeOwn(seed, instance, BeforeAll.class));
         })) {
             runTest(seed, afterMethod);
+            seed.instances
+                    .reversed()
+                    .forEach(instance ->
+                            attempt(seed, () -> invokeOwn(seed, instance, AfterAll.class)));
             after(
                     seed,
                     TestInstancePreDestroyCallback.class,
                     TestInstancePreDestroyCallback::preDestroyTestInstance);
         }
         seed.closings().forEach(closing -> attempt(seed, closing));
-        return AlsoFailed.firstOf(seed.thrown);
+        return AlsoFailed.firstOf(seed.end());
+    }
+
+    /** Calls the non-static {@code @BeforeAll} or {@code @AfterAll} methods of an instance. */
+    private static void invokeOwn(
+            SeedContext seed, Object instance, Class<? extends Annotation> kind) {
+        HierarchyTraversalMode order = kind == BeforeAll.class
+                ? HierarchyTraversalMode.TOP_DOWN
+                : HierarchyTraversalMode.BOTTOM_UP;
+        methods(instance, kind, order).stream()
+                .filter(ModifierSupport::isNotStatic)
+                .forEach(method -> seed.invoker().invoke(method, instance));
     }
 
     private void runTest(SeedContext seed, Runnable afterMethod) {
@@ -123,7 +155,9 @@ public final class TestBody {
                 BeforeTestExecutionCallback.class,
                 BeforeTestExecutionCallback::beforeTestExecution)) {
             Method test = context.getRequiredTestMethod();
+            Optional<Runnable> endTimeout = MethodTimeout.of(context).map(Watchdog::limit);
             attempt(seed, () -> seed.invoker().invoke(test, seed.instances.getLast()));
+            endTimeout.ifPresent(Runnable::run);
         }
         afterMethod.run();
         after(

@@ -13,10 +13,11 @@ import java.util.Optional;
  * runs for it.
  *
  * @param file from which each seed draws
- * @param seedCount the seeds are those from 1 to this
+ * @param first the lowest seed
+ * @param seedCount how many seeds there are
  * @param steps in words, each with its variant
  */
-public record OmittedSteps(ScenarioFile file, int seedCount, List<String> steps) {
+public record OmittedSteps(ScenarioFile file, long first, int seedCount, List<String> steps) {
     /**
      * So many seeds are held to have each step. Our choice, what a test has by default: half of all
      * seeds omit a fault, so two often do, and ten once in a thousand; the end of a chain of steps
@@ -32,16 +33,17 @@ public record OmittedSteps(ScenarioFile file, int seedCount, List<String> steps)
     }
 
     /**
-     * Of the seeds from 1 on.
+     * Of consecutive seeds.
      *
      * @param written the file's variants with all their steps; none where nothing is drawn
      */
-    public static OmittedSteps of(ScenarioFile file, List<Scenario> written, int seedCount) {
+    public static OmittedSteps of(
+            ScenarioFile file, List<Scenario> written, long first, int seedCount) {
         List<String> left = new ArrayList<>(stepsOf(written));
         for (long seed = 1; seed <= seedCount && !left.isEmpty(); seed++) {
-            left.removeAll(drawn(file, seed));
+            left.removeAll(drawn(file, first + seed - 1));
         }
-        return new OmittedSteps(file, seedCount, left);
+        return new OmittedSteps(file, first, seedCount, left);
     }
 
     /**
@@ -57,7 +59,7 @@ public record OmittedSteps(ScenarioFile file, int seedCount, List<String> steps)
         for (long seed = seedCount + 1;
                 seed <= seedCount + FURTHER_SEEDS && !left.isEmpty();
                 seed++) {
-            if (left.removeAll(drawn(file, seed))) {
+            if (left.removeAll(drawn(file, first + seed - 1))) {
                 enough = seed;
             }
         }

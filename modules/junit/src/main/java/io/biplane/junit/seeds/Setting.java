@@ -30,6 +30,28 @@ public final class Setting {
                 .orElse(OptionalLong.empty());
     }
 
+    /** Consecutive seeds. */
+    public record Range(long first, int count) {}
+
+    /**
+     * A number of seeds from 1 on, or the first and the last: {@code 100} or {@code 101..200}.
+     *
+     * @throws ExtensionConfigurationException when it is something else, or has too many
+     */
+    public static Optional<Range> range(ExtensionContext context, String key, int countMax) {
+        return text(context, key).map(text -> {
+            String[] ends = (text.contains("..") ? text : "1.." + text).split("\\.\\.", 2);
+            long first = whole(ends[0].strip()).orElse(-1L);
+            long last = whole(ends[1].strip()).orElse(-1L);
+            if (first < 0 || last < first || last - first >= countMax) {
+                throw new ExtensionConfigurationException(key + "=" + text
+                        + ": set a whole number from 1 to " + countMax
+                        + ", or a range of at most so many seeds, such as 101..200");
+            }
+            return new Range(first, (int) (last - first + 1));
+        });
+    }
+
     /** Without blanks around it. An empty one on the command line takes back that of the file. */
     static Optional<String> text(ExtensionContext context, String key) {
         return context.getConfigurationParameter(key)

@@ -1,5 +1,6 @@
 package io.biplane.junit.sim;
 
+import io.biplane.jdbc.socket.Login;
 import io.biplane.jdbc.socket.Sockets;
 import io.biplane.jdbc.substitute.SimThreadPool;
 import io.biplane.jdbc.thread.Priorities;
@@ -20,6 +21,7 @@ import io.biplane.testbed.cluster.SimCluster;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
+import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -58,6 +60,7 @@ final class Application implements VirtualTime, Sockets.Listener {
     private final Instances instances;
     private final ApplicationFaults faults;
     private final ExecutorService threads = newExecutor();
+    private final Logins logins = new Logins();
 
     private Application(RunningTest test) {
         DrivenRun run = test.run();
@@ -224,6 +227,11 @@ final class Application implements VirtualTime, Sockets.Listener {
     @Override
     public void answered() {
         test.noteAnswer();
+    }
+
+    @Override
+    public void prepare(Login login) throws SocketException {
+        logins.prepare(login);
     }
 
     @Override

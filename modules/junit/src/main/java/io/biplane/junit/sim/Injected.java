@@ -92,7 +92,7 @@ public final class Injected {
         Application application = Application.current();
         if (type == DataSource.class) {
             return application == null
-                    ? new JdbcAddress("", "system", 0).dataSource()
+                    ? new JdbcAddress("", "system", 0, RunningTest.DEFAULT_DATABASE).dataSource()
                     : RunDatabase.MAIN.dataSource();
         }
         if (type == ExecutorService.class) {

@@ -56,6 +56,7 @@ record RunDatabase(Optional<String> named, Optional<String> gateway, int process
         return new JdbcAddress(
                 gateway.orElseGet(() -> Border.balancerOf(clusters.of(name))),
                 clusters.addressOf(name),
-                process);
+                process,
+                test.databaseOf(name));
     }
 }

@@ -54,6 +54,16 @@ final class RunSession implements Sql.Session {
         List<Object> values = parameters == null
                 ? List.of(Null.NULL)
                 : Arrays.stream(parameters).map(RunSession::value).toList();
+        for (String use : session == null ? sql.use() : List.<String>of()) {
+            StatementResult used = send(use, List.of());
+            if (!used.isSuccess()) {
+                return used;
+            }
+        }
+        return send(text, values);
+    }
+
+    private StatementResult send(String text, List<Object> values) {
         return sql.run(
                 text,
                 session == null ? null : session.node(),

@@ -5,6 +5,7 @@ import io.biplane.kernel.network.Endpoint;
 import io.biplane.kernel.network.Network;
 import io.biplane.runner.shrink.Premises;
 import io.biplane.sql.parse.Secrets;
+import io.biplane.sql.scalar.PostgresKeywords;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.Availability;
@@ -20,6 +21,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Statements for one virtual cluster of the thread's run. */
 record RunSql(String virtualCluster) implements Sql {
@@ -70,14 +72,25 @@ record RunSql(String virtualCluster) implements Sql {
             }
         }
         String sql = String.join("; ", statements);
-        Request request = (node, address, answer) ->
-                node.runTransaction(address, List.of(statements), answer);
+        List<String> all = Stream.of(
+                        use(), List.of("BEGIN"), List.of(statements), List.of("COMMIT"))
+                .flatMap(List::stream)
+                .toList();
+        Request request = (node, address, answer) -> node.runSql(address, all, answer);
         SqlResults.success(sql, run(sql, null, request));
     }
 
     @Override
     public String refusal(String sql, Object... parameters) {
         return SqlResults.refusal(sql, run(sql, parameters));
+    }
+
+    /** The statement that takes a new session to the test's database, if it needs one. */
+    List<String> use() {
+        String database = RunningTest.here().databaseOf(virtualCluster);
+        return database.equals(RunningTest.DEFAULT_DATABASE)
+                ? List.of()
+                : List.of("USE " + PostgresKeywords.quoted(database));
     }
 
     private StatementResult successOf(String sql, Object[] parameters) {
@@ -92,7 +105,8 @@ record RunSql(String virtualCluster) implements Sql {
 
     private StatementResult run(String sql, Object[] parameters) {
         if (parameters != null && parameters.length == 0) {
-            return run(sql, null, (node, address, answer) -> node.runSql(address, sql, answer));
+            List<String> all = Stream.concat(use().stream(), Stream.of(sql)).toList();
+            return run(sql, null, (node, address, answer) -> node.runSql(address, all, answer));
         }
         try (RunSession session = new RunSession(this)) {
             return session.run(sql, parameters);

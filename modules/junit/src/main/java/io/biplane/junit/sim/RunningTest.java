@@ -35,6 +35,8 @@ import java.util.stream.Stream;
 
 /** The run that a test leads on this thread. */
 public final class RunningTest {
+    static final String DEFAULT_DATABASE = "defaultdb";
+
     private static final ThreadLocal<RunningTest> HERE = new ThreadLocal<>();
 
     /** Empty where a test has a simulation without clusters. */
@@ -54,6 +56,10 @@ public final class RunningTest {
     private int sqlUserCount;
 
     private boolean isApplication;
+
+    /** That of the application's primary data source, once a framework has named it. */
+    private Optional<String> database = Optional.empty();
+
     private Optional<StepReader> reader = Optional.empty();
     /** What the simulation threw; the test may have caught it. */
     private Optional<RuntimeException> crash = Optional.empty();
@@ -403,6 +409,23 @@ public final class RunningTest {
                 .map(loads -> run().loads().load(loads.get(0).name()).virtualCluster())
                 .or(this::firstOfApplication)
                 .orElseGet(this::system);
+    }
+
+    /**
+     * Sends {@link Sql} and {@link Database} of this thread's run to a database of the test's
+     * virtual cluster. The first one that a run names counts, and later ones are not asked for.
+     */
+    public static void useDatabase(Supplier<Optional<String>> primary) {
+        RunningTest test = here();
+        if (test.database.isEmpty()) {
+            test.database = primary.get();
+        }
+    }
+
+    /** The database in which the test's statements run. */
+    String databaseOf(String virtualCluster) {
+        return database.filter(_ -> virtualCluster.equals(mainVirtualCluster()))
+                .orElse(DEFAULT_DATABASE);
     }
 
     private Optional<String> firstOfApplication() {
