@@ -336,7 +336,7 @@ objectStatement
     | ALTER kind=(SEQUENCE | VIEW) (IF EXISTS)? tableName RENAME TO name                           # renameObject
     | ALTER SEQUENCE (IF EXISTS)? tableName sequenceOption+                                        # alterSequence
     | CREATE (OR replace=name)? VIEW (IF NOT EXISTS)? tableName aliasColumns? AS select            # createView
-    | CREATE TABLE (IF NOT EXISTS)? tableName aliasColumns? AS select (WITH NO? data=name)?        # createTableAs
+    | CREATE TABLE (IF NOT EXISTS)? tableName copiedElements? AS select (WITH NO? data=name)?      # createTableAs
     | CREATE TYPE (IF NOT EXISTS)? tableName AS
       (ENUM LPAREN (string (COMMA string)*)? RPAREN | name? LPAREN ~SEMICOLON*)                    # createType
     | ALTER TYPE tableName
@@ -349,6 +349,9 @@ objectStatement
       IS (string | NULL)                                                                           # commentOn
     | SHOW kind=(ENUMS | SCHEMAS | SEQUENCES) (FROM name)?                                         # showObjects
     ;
+
+copiedElements : LPAREN copiedElement (COMMA copiedElement)* RPAREN ;
+copiedElement : PRIMARY KEY nameList | FAMILY family=name? nameList | column=name (PRIMARY KEY | FAMILY family=name)* ;
 
 renameInType : RENAME (TO newName=name | word=name label=string TO newLabel=string) ;
 
@@ -840,7 +843,7 @@ scalarType
     | DOUBLE PRECISION
     | CHARACTER VARYING (LPAREN INTEGER RPAREN)?
     | (TIMESTAMP | TIMESTAMPTZ | TIME) (LPAREN INTEGER RPAREN)? ((WITH | WITHOUT) TIME ZONE)?
-    | (name DOT)? name (LPAREN INTEGER (COMMA INTEGER)? RPAREN)?
+    | (name DOT (name DOT)?)? name (LPAREN INTEGER (COMMA INTEGER)? RPAREN)?
     ;
 
 nameList : LPAREN name (ASC | DESC)? (COMMA name (ASC | DESC)?)* RPAREN ;

@@ -84,9 +84,13 @@ public sealed interface ObjectStatement extends Statement.Schema {
             boolean isIfNotExists,
             TableName name,
             List<Name> columns,
+            Optional<ConstraintDefinition.PrimaryKey> key,
+            List<Family> families,
             Statement.Select query,
             boolean hasData)
             implements Create {
+        public record Family(Name name, List<Name> columns) {}
+
         @Override
         public String tag() {
             return "CREATE TABLE AS";

@@ -171,7 +171,7 @@ final class ChangeBinder {
         if (expr instanceof Expr.Default) {
             return defaultValue(column);
         }
-        return exprs.coercion().assign(exprs.bind(expr), column, expr.position());
+        return exprs.assigned(expr, column);
     }
 
     /** A whole row: the given values, and defaults for the other columns. */
@@ -202,9 +202,9 @@ final class ChangeBinder {
                 Scope.EMPTY, parameters, AggregateCollector.none("DEFAULT expressions"));
         UserTypes ofStatement = parameters.userTypes();
         parameters.useTypes(UserTypes.among(List.of(column.type())));
-        Scalar value = exprs.bind(expr);
+        Scalar value = exprs.assigned(expr, column);
         parameters.useTypes(ofStatement);
-        return exprs.coercion().assign(value, column, expr.position());
+        return value;
     }
 
     private Rel fromSelect(

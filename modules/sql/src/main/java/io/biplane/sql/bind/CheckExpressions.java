@@ -6,6 +6,7 @@ import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.types.style.TextSettings;
 import io.biplane.sql.typing.Parameters;
+import io.biplane.sql.typing.UserTypes;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -46,8 +47,13 @@ public final class CheckExpressions {
 
     static Scalar bind(TableDescriptor table, Expr condition, Parameters parameters) {
         Scope scope = Scope.ofStored(table);
-        return new ExprBinder(scope, parameters, AggregateCollector.none("check constraints"))
+        // Its types are those of the columns, whatever the statement's database and search path.
+        UserTypes ofStatement = parameters.userTypes();
+        parameters.useTypes(UserTypes.NONE);
+        Scalar bound = new ExprBinder(scope, parameters, AggregateCollector.none("check constraints"))
                 .condition(condition, "CHECK");
+        parameters.useTypes(ofStatement);
+        return bound;
     }
 
     /** Positions of the columns that a stored condition reads, ascending. */

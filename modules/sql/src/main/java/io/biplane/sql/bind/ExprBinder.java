@@ -2,6 +2,7 @@ package io.biplane.sql.bind;
 
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.Expr.BinaryOperator;
+import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.Unsupported;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Binds expressions in one scope. Its only own state is the current depth. */
 final class ExprBinder {
@@ -96,10 +98,26 @@ final class ExprBinder {
         return bound;
     }
 
+    /** {@code ARRAY[]} takes the type of the first array beside it, as in CockroachDB. */
     List<Scalar> bind(List<Expr> exprs) {
         List<Scalar> bound = new ArrayList<>(exprs.size());
-        exprs.forEach(expr -> bound.add(bind(expr)));
+        for (Expr expr : exprs) {
+            if (!isEmptyArray(expr)) {
+                bound.add(bind(expr));
+            }
+        }
+        for (int i = 0; bound.size() < exprs.size(); i++) {
+            if (isEmptyArray(exprs.get(i))) {
+                bound.add(i, emptyArray(exprs.get(i), bound.stream().map(Scalar::type)));
+            }
+        }
         return bound;
+    }
+
+    /** The value of {@code expr} for a column, whose type {@code ARRAY[]} takes. */
+    Scalar assigned(Expr expr, ColumnDescriptor column) {
+        Scalar value = isEmptyArray(expr) ? emptyArray(expr, Stream.of(column.type())) : bind(expr);
+        return coercion.assign(value, column, expr.position());
     }
 
     Scalar condition(Expr expr, String clause) {
@@ -260,6 +278,10 @@ final class ExprBinder {
         }
         Coercion.Places places = new Coercion.Places(
                 binary.position(), Positions.start(binary.left()), Positions.start(binary.right()));
+        if (isEmptyArray(binary.left()) || isEmptyArray(binary.right())) {
+            List<Scalar> sides = bind(List.of(binary.left(), binary.right()));
+            return coercion.operator(binary.operator(), sides.getFirst(), sides.getLast(), places);
+        }
         return coercion.operator(
                 binary.operator(), bind(binary.left()), bind(binary.right()), places);
     }
@@ -365,8 +387,8 @@ final class ExprBinder {
         }
         depth += chain.size();
         Scalar value =
-                first instanceof Expr.ArrayLiteral array && array.elements().isEmpty()
-                        ? emptyArray(array, chain.element())
+                isEmptyArray(first)
+                        ? emptyArray(first, Stream.of(type(chain.element().type())))
                         : bind(first);
         depth -= chain.size();
         for (Expr.Cast link : chain) {
@@ -391,12 +413,15 @@ final class ExprBinder {
                         : parameters.userTypes().find(text));
     }
 
-    /** An empty array takes the type it is cast to. */
-    private Scalar emptyArray(Expr.ArrayLiteral array, Expr.Cast cast) {
-        SqlType target = type(cast.type());
-        if (target.kind().element().isEmpty()) {
-            throw ArrayForms.emptyLiteral(array.position());
-        }
+    private static boolean isEmptyArray(Expr expr) {
+        return expr instanceof Expr.ArrayLiteral array && array.elements().isEmpty();
+    }
+
+    /** An empty array takes the first array type that its surroundings offer. */
+    private static Scalar emptyArray(Expr array, Stream<SqlType> offered) {
+        SqlType target = offered.filter(type -> type.kind().element().isPresent())
+                .findFirst()
+                .orElseThrow(() -> ArrayForms.emptyLiteral(array.position()));
         return new Scalar.Constant(SqlArray.EMPTY, target);
     }
 

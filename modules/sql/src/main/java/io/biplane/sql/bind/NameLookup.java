@@ -137,7 +137,7 @@ final class NameLookup implements UserTypes {
 
     @Override
     public Optional<EnumType> find(String name) {
-        List<String> parts = List.of(name.split("\\.", 2));
+        List<String> parts = List.of(name.split("\\.", 3));
         Optional<TableDescriptor> type = (isInView()
                         ? source(parts).flatMap(source -> catalog.table(source.id()))
                         : TableNames.find(catalog, path, new TableName(parts, 0), passedOver::add))

@@ -22,7 +22,7 @@ final class OutputNames {
                                 ? TypeNames.resolve(cast.type()).kind().sqlName()
                                 : cast.type()
                                         .name()
-                                        .substring(cast.type().name().indexOf('.') + 1);
+                                        .substring(cast.type().name().lastIndexOf('.') + 1);
             case Expr.Field field -> field.name();
             case Expr.Subquery subquery -> of(subquery.query().body());
             case Expr.Row _ -> "row";

@@ -62,7 +62,9 @@ public final class StoredSql {
                 table,
                 (sql, _) -> TOKEN.matcher(sql).replaceAll(found -> {
                     boolean isNamed = Unparser.name(old.name()).equals(found.group(2));
-                    boolean isQualified = qualified(old).equals(found.group(2));
+                    boolean isQualified = found.group(2) != null
+                            && UserTypes.isQualified(
+                                    SearchPath.identifiers(found.group(2)).getFirst(), old);
                     return Matcher.quoteReplacement(
                             isNamed
                                     ? found.group(1) + Unparser.name(next.name())
@@ -275,8 +277,6 @@ public final class StoredSql {
                 table.columns().stream().map(ColumnDescriptor::type).toList()));
         ExprBinder exprs = new ExprBinder(
                 Scope.ofStored(table), parameters, AggregateCollector.none("table definitions"));
-        Scalar value = exprs.bind(expr);
-        return column.map(target -> exprs.coercion().assign(value, target, expr.position()))
-                .orElse(value);
+        return column.map(target -> exprs.assigned(expr, target)).orElseGet(() -> exprs.bind(expr));
     }
 }

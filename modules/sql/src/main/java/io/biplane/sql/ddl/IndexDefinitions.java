@@ -136,7 +136,7 @@ final class IndexDefinitions {
         }
     }
 
-    private static int ordinal(TableDescriptor table, Name column) {
+    static int ordinal(TableDescriptor table, Name column) {
         return table.ordinal(column.text())
                 .orElseThrow(() -> new SqlException(
                         SqlState.UNDEFINED_COLUMN,

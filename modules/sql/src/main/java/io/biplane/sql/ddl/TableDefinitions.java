@@ -1,6 +1,7 @@
 package io.biplane.sql.ddl;
 
 import io.biplane.sql.ast.ConstraintDefinition;
+import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.Statement;
@@ -80,6 +81,32 @@ final class TableDefinitions {
             }
         }
         return table;
+    }
+
+    /** The descriptor of CREATE TABLE AS, whose query gives these columns. */
+    static TableDescriptor describe(
+            ObjectStatement.CreateTableAs create, List<ColumnDescriptor> given) {
+        List<ColumnDescriptor> columns = new ArrayList<>(given);
+        TableDescriptor plain =
+                new TableDescriptor(0, 1, create.name().table(), given, List.of());
+        for (ObjectStatement.CreateTableAs.Family family : create.families()) {
+            for (Name member : family.columns()) {
+                int at = IndexDefinitions.ordinal(plain, member);
+                columns.set(at, columns.get(at).withFamily(Optional.of(family.name().text())));
+            }
+        }
+        if (create.key().isEmpty()) {
+            return ColumnFamilies.assigned(keyless(create.name(), columns));
+        }
+        for (Name member : create.key().get().columns()) {
+            int at = IndexDefinitions.ordinal(plain, member);
+            columns.set(at, columns.get(at).withNullable(false));
+        }
+        Statement.IndexDefinition key = create.key().get().index();
+        return ColumnFamilies.assigned(plain.toBuilder()
+                .columns(columns)
+                .key(IndexDefinitions.key(plain, key, TextSettings.DEFAULT).columns(), key.options())
+                .build());
     }
 
     /** A table with these columns and a hidden key. */

@@ -120,7 +120,7 @@ final class AstBuilder {
         }
         if (kind instanceof BiplaneSqlParser.CreateExtensionContext create) {
             String name = Names.text(create.extension);
-            if (!List.of("uuid-ossp", "pgcrypto").contains(name)) {
+            if (!List.of("uuid-ossp", "pgcrypto", "pg_trgm").contains(name)) {
                 throw Unsupported.EXTENSION
                         .at(Names.position(create.extension), name)
                         .toException();

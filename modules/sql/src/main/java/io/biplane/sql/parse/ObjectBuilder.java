@@ -60,15 +60,7 @@ final class ObjectBuilder {
                     exprs.queries().select(create.select()));
         }
         if (context instanceof BiplaneSqlParser.CreateTableAsContext create) {
-            if (create.data != null) {
-                RangeBuilder.expect("data", create.data);
-            }
-            return new ObjectStatement.CreateTableAs(
-                    create.IF() != null,
-                    Names.table(create.tableName()),
-                    columns(create.aliasColumns()),
-                    exprs.queries().select(create.select()),
-                    create.NO() == null);
+            return new TableBuilder(exprs).createAs(create);
         }
         if (context instanceof BiplaneSqlParser.CreateTypeContext create) {
             return createType(create);

@@ -6,6 +6,7 @@ import io.biplane.sql.ast.Statement;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /** The canonical text of each {@link ObjectStatement}. */
@@ -38,7 +39,8 @@ final class ObjectUnparser {
                         + query(create.columns(), create.query());
             case ObjectStatement.CreateTableAs create ->
                 created("TABLE", create)
-                        + query(create.columns(), create.query())
+                        + elements(create)
+                        + query(List.of(), create.query())
                         + (create.hasData() ? "" : " WITH NO DATA");
             case ObjectStatement.CreateEnum create ->
                 created("TYPE", create) + " AS ENUM ("
@@ -95,6 +97,16 @@ final class ObjectUnparser {
 
     private static String ifNotExists(boolean isWritten) {
         return isWritten ? " IF NOT EXISTS " : " ";
+    }
+
+    private static String elements(ObjectStatement.CreateTableAs create) {
+        List<String> elements = new ArrayList<>();
+        create.columns().forEach(column -> elements.add(Unparser.name(column.text())));
+        create.key().ifPresent(key -> elements.add("PRIMARY KEY" + Unparser.columns(key.index())));
+        create.families()
+                .forEach(family -> elements.add("FAMILY " + Unparser.name(family.name().text())
+                        + " " + Unparser.names(family.columns())));
+        return elements.isEmpty() ? "" : " (" + String.join(", ", elements) + ")";
     }
 
     private static String query(List<Name> columns, Statement.Select query) {

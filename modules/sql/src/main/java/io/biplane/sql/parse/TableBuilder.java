@@ -4,6 +4,7 @@ import io.biplane.sql.ast.ConstraintDefinition;
 import io.biplane.sql.ast.ConstraintDefinition.Action;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.IndexOptions;
+import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.ShowDefinitions;
 import io.biplane.sql.ast.Statement;
@@ -74,6 +75,58 @@ final class TableBuilder {
                 Optional.ofNullable(context.locality()).map(RegionSyntax::locality));
     }
 
+    ObjectStatement.CreateTableAs createAs(BiplaneSqlParser.CreateTableAsContext context) {
+        if (context.data != null) {
+            RangeBuilder.expect("data", context.data);
+        }
+        List<Name> columns = new ArrayList<>();
+        List<ConstraintDefinition.PrimaryKey> keys = new ArrayList<>();
+        List<ObjectStatement.CreateTableAs.Family> families = new ArrayList<>();
+        List<BiplaneSqlParser.CopiedElementContext> elements = context.copiedElements() == null
+                ? List.of()
+                : context.copiedElements().copiedElement();
+        for (BiplaneSqlParser.CopiedElementContext element : elements) {
+            List<Statement.IndexColumn> members;
+            if (element.column == null) {
+                members = IndexBuilder.keyColumns(element.nameList());
+            } else {
+                columns.add(Names.name(element.column));
+                members = List.of(
+                        new Statement.IndexColumn(columns.getLast(), Optional.empty(), false));
+            }
+            if (!element.PRIMARY().isEmpty()) {
+                ConstraintDefinition.PrimaryKey key = IndexBuilder.primaryKey(
+                        Optional.empty(), members, null, null, Names.position(element));
+                rejectSecondPrimaryKey(keys, key);
+                keys.add(key);
+            }
+            if (!element.FAMILY().isEmpty()) {
+                List<Name> names = members.stream().map(Statement.IndexColumn::name).toList();
+                families.add(new ObjectStatement.CreateTableAs.Family(
+                        element.family == null
+                                ? familyName(names, families.size(), element)
+                                : Names.name(element.family),
+                        names));
+            }
+        }
+        return new ObjectStatement.CreateTableAs(
+                context.IF() != null,
+                Names.table(context.tableName()),
+                columns,
+                keys.stream().findFirst(),
+                families,
+                exprs.queries().select(context.select()),
+                context.NO() == null);
+    }
+
+    private static Name familyName(List<Name> members, int number, ParserRuleContext element) {
+        return new Name(
+                members.stream()
+                        .map(Name::text)
+                        .collect(Collectors.joining("_", "fam_" + number + "_", "")),
+                Names.position(element));
+    }
+
     /** NOT VALID has no effect, because the table has no rows. */
     private ConstraintDefinition constraint(BiplaneSqlParser.ConstraintElementContext element) {
         if (element.valid != null && !element.valid.getText().equalsIgnoreCase("valid")) {
@@ -93,11 +146,7 @@ final class TableBuilder {
             List<Statement.ColumnDefinition> columns) {
         List<Name> members = Names.names(element.nameList().name());
         Name family = element.name() == null
-                ? new Name(
-                        members.stream()
-                                .map(Name::text)
-                                .collect(Collectors.joining("_", "fam_" + number + "_", "")),
-                        Names.position(element))
+                ? familyName(members, number, element)
                 : Names.name(element.name());
         List<String> names =
                 columns.stream().map(column -> column.name().text()).toList();
@@ -154,7 +203,7 @@ final class TableBuilder {
     }
 
     private static void rejectSecondPrimaryKey(
-            List<ConstraintDefinition> earlier, ConstraintDefinition next) {
+            List<? extends ConstraintDefinition> earlier, ConstraintDefinition next) {
         if (next instanceof ConstraintDefinition.PrimaryKey
                 && earlier.stream().anyMatch(ConstraintDefinition.PrimaryKey.class::isInstance)) {
             throw new SqlException(

@@ -72,8 +72,8 @@ final class TypeBuilder {
     private static String named(List<BiplaneSqlParser.NameContext> parts) {
         BiplaneSqlParser.NameContext last = parts.get(parts.size() - 1);
         String name = Names.text(last);
-        if (parts.size() > 1 && !Names.text(parts.get(0)).equals(SYSTEM_SCHEMA)) {
-            return Names.text(parts.get(0)) + "." + name;
+        if (parts.size() > 1 && !Names.text(parts.get(parts.size() - 2)).equals(SYSTEM_SCHEMA)) {
+            return String.join(".", parts.stream().map(Names::text).toList());
         }
         if (name.equals("character")) {
             return "char";

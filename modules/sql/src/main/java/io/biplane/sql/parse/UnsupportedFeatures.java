@@ -40,9 +40,6 @@ final class UnsupportedFeatures {
             new Feature(Unsupported.FULL_TEXT, " (@) @ "),
             new Feature(Unsupported.PARTITION, "^show zone .*? (partition) "),
             new Feature(Unsupported.CLAUSE, "^create table .*? (as of system time) "),
-            new Feature(
-                    Unsupported.CLAUSE,
-                    "^create table (?:if not exists )?\\S+ (?:\\. \\S+ )*+\\( (?:\\S+ , )*+\\S+ (primary key|family) (?=.*\\) as )"),
             new Feature(Unsupported.TEMPORARY, DEFINES + "(?:global |local )?(temp|temporary) "),
             new Feature(Unsupported.TEMPORARY, "^select .*? into (temp|temporary) "),
             new Feature(Unsupported.PARTITION, IN_DDL + "(?<!\\() (partition) (?:all by|by|of) "),

@@ -14,7 +14,7 @@ import java.util.Optional;
 public interface UserTypes {
     UserTypes NONE = name -> Optional.empty();
 
-    /** @param name of the type, after that of its schema and a dot if that was written */
+    /** @param name of the type, after those of its database and schema if they were written */
     Optional<EnumType> find(String name);
 
     /**
@@ -24,8 +24,12 @@ public interface UserTypes {
     static UserTypes among(List<SqlType> types) {
         return name -> types.stream()
                 .flatMap(type -> EnumType.within(type.kind()).stream())
-                .filter(kind ->
-                        name.equals(kind.name()) || name.equals(kind.schema() + "." + kind.name()))
+                .filter(kind -> name.equals(kind.name()) || isQualified(name, kind))
                 .findFirst();
+    }
+
+    /** The database is ignored: a table shares it with its types, and it may have been renamed. */
+    static boolean isQualified(String name, EnumType type) {
+        return ("." + name).endsWith("." + type.schema() + "." + type.name());
     }
 }
