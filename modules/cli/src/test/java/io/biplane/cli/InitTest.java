@@ -72,6 +72,21 @@ class InitTest {
     }
 
     @Test
+    void undo_files_are_left_out_and_unread_migrations_are_reported() throws IOException {
+        write("upto-v1-t.sql", "CREATE TABLE t (k INT);");
+        write("upto-v2-rows.sql", "INSERT INTO t VALUES (1);");
+        write("downfrom-v2-rows.sql", "DELETE FROM t;");
+        write("3_fill.py", "");
+
+        assertThat(session.run("init", folder.resolve("my sql").toString(), "-o", scenario()))
+                .isEqualTo(3);
+        assertThat(Files.readString(Path.of(scenario())))
+                .containsSubsequence("upto-v1-t.sql", "upto-v2-rows.sql", "workload: kv")
+                .doesNotContain("downfrom");
+        assertThat(session.err()).contains("downfrom-v2-rows.sql", "3_fill.py", "incomplete");
+    }
+
+    @Test
     void a_folder_without_sql_is_refused() {
         assertThat(session.run("init", folder.toString(), "-o", scenario())).isEqualTo(2);
         assertThat(session.err()).contains("has no .sql files");

@@ -2,17 +2,13 @@ package io.biplane.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.scenario.script.MigrationFiles;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 
 class LintMigrationsTest {
     @TempDir
@@ -94,24 +90,36 @@ class LintMigrationsTest {
     }
 
     @Test
-    void argumentsKeepTheirOrderExceptAmongAdjacentMigrations() throws IOException {
-        for (String name : List.of("a/V1__x.sql", "a/V10__x.sql", "a/R__x.sql", "b/V2__x.sql")) {
-            write(name, "");
-        }
-        List<Path> given = Stream.of("z.sql", "a", "b", "10.up.sql", "2.down.sql", "2.up.sql")
-                .map(folder::resolve)
-                .toList();
+    void useLastsAndARunnersTransactionMayBeReopenedButCodeLeavesTheResultIncomplete()
+            throws IOException {
+        write("1.sql", "CREATE TABLE t (k INT); ALTER DATABASE defaultdb RENAME TO d; USE d");
+        write(
+                "2.sql",
+                "-- +migrate Up\nCOMMIT; BEGIN; INSERT INTO t VALUES (1);\n-- +migrate Down");
+        write("3.sql", "SELECT 1 / count(*) FROM t");
+        write("4_fill.go", "package migrations");
 
-        assertThat(MigrationFiles.named(given))
-                .map(path -> path.getFileName().toString())
-                .containsExactly(
-                        "z.sql",
-                        "V1__x.sql",
-                        "V2__x.sql",
-                        "V10__x.sql",
-                        "R__x.sql",
-                        "2.up.sql",
-                        "10.up.sql");
+        assertThat(session.run("lint", folder.toString())).as(session.err()).isEqualTo(3);
+        assertThat(session.out())
+                .isEqualTo("incomplete: 7 statements in 3 files; 1 file could not be read\n");
+        assertThat(session.err())
+                .contains(
+                        "layout: sql-migrate",
+                        "2.sql:3:1: note: skipped: an undo section",
+                        "4_fill.go:1:1: note: not read: a migration in code");
+    }
+
+    @Test
+    void nothingIsAppliedIfFlywayWouldStop() throws IOException {
+        write("V1__a.sql", "SELECT 1");
+        write("V1.0__b.sql", "SELECT 1");
+        write("U1__a.sql", "SELECT 1");
+
+        assertThat(session.run("lint", "--format", "json", folder.toString())).isEqualTo(4);
+        assertThat(session.out())
+                .contains("V1__a.sql has the same version", "V1.0__b.sql has the same version")
+                .contains("Flyway", "skipped: its name says")
+                .doesNotContain("true");
     }
 
     @Test

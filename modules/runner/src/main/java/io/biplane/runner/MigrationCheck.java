@@ -32,7 +32,7 @@ public final class MigrationCheck {
             if (!clusters.runUntilReady(World.BOOT_PATIENCE_NANOS)) {
                 throw new SetUpFailed("the cluster did not start");
             }
-            files.forEach(file -> SqlSetUp.run(file, clusters, observer));
+            SqlSetUp.run(files, clusters, observer);
         }
     }
 }

@@ -205,7 +205,7 @@ final class World {
         }
         Preloading preloading = new Preloading(scenario, clusters, simulation);
         Translation.inOrderOfTables(scenario).forEach(load -> loads.setUp(load.name()));
-        scenario.setUp().forEach(file -> SqlSetUp.run(file, clusters));
+        SqlSetUp.run(scenario.setUp(), clusters);
         for (int i = 0; i < scenario.clusters().size(); i++) {
             SimCluster cluster = clusters.all().get(i);
             boolean hasOwnZones = scenario.setUp().stream()

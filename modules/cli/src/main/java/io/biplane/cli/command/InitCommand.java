@@ -1,8 +1,14 @@
 package io.biplane.cli.command;
 
+import io.biplane.checker.history.Visible;
 import io.biplane.cli.flags.HelpFlag;
+import io.biplane.cli.lint.MigrationLint;
 import io.biplane.runner.api.ShellWord;
 import io.biplane.scenario.language.StarterScenario;
+import io.biplane.scenario.migration.MigrationFiles;
+import io.biplane.scenario.migration.MigrationFolder;
+import io.biplane.scenario.script.SqlFile;
+import io.biplane.scenario.source.Problem;
 import io.biplane.search.process.CliEnvironment;
 import io.biplane.search.process.CommandFailure;
 import io.biplane.search.process.ExitCode;
@@ -19,7 +25,11 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 
 /** {@code biplane init}: writes a scenario to start from. */
@@ -29,6 +39,7 @@ import java.util.concurrent.Callable;
         description = "Write a starting scenario, optionally for a folder of SQL files.")
 final class InitCommand implements Callable<Integer> {
     private final CliEnvironment environment;
+    private final MigrationFiles files = new MigrationFiles();
 
     @Parameters(
             paramLabel = "SQL-DIR",
@@ -52,7 +63,12 @@ final class InitCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        StarterScenario starter = folder.map(this::read).orElse(StarterScenario.WITHOUT_SQL);
+        return folder.map(this::writeFor)
+                .orElseGet(() -> write(StarterScenario.WITHOUT_SQL))
+                .number();
+    }
+
+    private ExitCode write(StarterScenario starter) {
         try {
             Files.writeString(file, starter.text(), StandardOpenOption.CREATE_NEW);
         } catch (FileAlreadyExistsException _) {
@@ -65,23 +81,54 @@ final class InitCommand implements Callable<Integer> {
                 .print("Wrote " + file + starter.summary() + ".\n  check  biplane lint "
                         + ShellWord.of(file) + "\n  run    biplane run " + ShellWord.of(file)
                         + "\n");
-        return ExitCode.OK.number();
+        return ExitCode.OK;
     }
 
-    private StarterScenario read(Path sql) {
+    private ExitCode writeFor(Path sql) {
+        SortedMap<String, SqlFile> migrations = new TreeMap<>();
+        List<SqlFile> others = new ArrayList<>();
+        read(sql).forEach((path, found) -> {
+            if (StarterScenario.isSchema(path, found)) {
+                migrations.put(path, found);
+            } else {
+                others.add(found);
+            }
+        });
+        MigrationFolder schema = MigrationFolder.of(migrations);
+        List<Problem> problems = new ArrayList<>(files.problems());
+        problems.addAll(schema.problems());
+        if (!migrations.isEmpty()) {
+            MigrationLint.printLayout(schema, environment);
+        }
+        if (!problems.isEmpty()) {
+            problems.forEach(problem -> environment.tell(Visible.lines(problem.render())));
+            return ExitCode.BAD_SCENARIO;
+        }
+        StarterScenario starter = StarterScenario.of(schema, others, file);
+        if (!starter.equals(StarterScenario.WITHOUT_SQL)) {
+            write(starter);
+        } else if (schema.unread().isEmpty()) {
+            throw CommandFailure.usage(
+                    sql + " has no .sql files; leave it out for a built-in workload");
+        }
+        if (!schema.unread().isEmpty()) {
+            throw new CommandFailure(
+                    ExitCode.INCONCLUSIVE,
+                    "the set-up is incomplete without the migrations that were not read; dump the"
+                            + " schema into a .sql file, and name that under 'setup'");
+        }
+        return ExitCode.OK;
+    }
+
+    private SortedMap<String, SqlFile> read(Path sql) {
         if (!Files.isDirectory(sql)) {
             throw CommandFailure.usage(
                     sql + " is no folder; name the folder that has your .sql files");
         }
         try {
-            StarterScenario starter = StarterScenario.of(sql, file);
-            if (starter.equals(StarterScenario.WITHOUT_SQL)) {
-                throw CommandFailure.usage(
-                        sql + " has no .sql files; leave it out for a built-in workload");
-            }
-            return starter;
+            return files.folder(sql);
         } catch (IOException unreadable) {
-            throw CommandFailure.of("cannot read " + sql, unreadable);
+            throw CommandFailure.of("cannot read the SQL files of " + sql, unreadable);
         }
     }
 }

@@ -47,8 +47,8 @@ final class LintCommand implements Callable<Integer> {
             paramLabel = "FILE",
             arity = "1..*",
             description =
-                    "Scenario or lesson files; or .sql files and folders, which are applied in Flyway's"
-                            + " order to an empty cluster.")
+                    "Scenario or lesson files; or .sql files and folders, which are applied to an"
+                            + " empty cluster as their migration tool would.")
     private List<Path> files = new ArrayList<>();
 
     @Option(

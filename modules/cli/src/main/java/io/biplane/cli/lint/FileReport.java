@@ -2,46 +2,49 @@ package io.biplane.cli.lint;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 
-import io.biplane.scenario.script.BadScript;
-import io.biplane.scenario.script.MigrationFiles;
-import io.biplane.scenario.script.SqlFile;
-import io.biplane.scenario.script.SqlScanner;
+import io.biplane.scenario.migration.Migration;
 import io.biplane.scenario.script.SqlStatement;
+import io.biplane.scenario.source.Note;
 import io.biplane.scenario.source.Problem;
-import io.biplane.scenario.source.SourcePosition;
 
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** One SQL file: its statements, and the problems found so far. */
 final class FileReport {
-    /** @param code the SQLSTATE; empty if the file cannot be split into statements */
+    /** @param code the SQLSTATE; empty unless a statement was refused */
     private record Finding(Problem problem, Optional<String> code) {}
 
     private final String name;
+    private final String layout;
     private final List<SqlStatement> statements = new ArrayList<>();
     private final List<Finding> findings = new ArrayList<>();
+    private final List<Note> notes = new ArrayList<>();
+    private boolean isChosen;
 
-    FileReport(Path path) throws IOException {
-        name = path.toString();
-        SourcePosition start = new SourcePosition(name, 1, 1, "");
-        try {
-            statements.addAll(
-                    SqlScanner.statements(new SqlFile(name, MigrationFiles.text(path), start)));
-        } catch (CharacterCodingException _) {
-            Problem problem = new Problem(
-                    start,
-                    Problem.Kind.SYNTAX,
-                    "not a text file in UTF-8",
-                    Optional.of("save it as UTF-8"));
-            findings.add(new Finding(problem, Optional.empty()));
-        } catch (BadScript bad) {
-            findings.add(new Finding(bad.problem(), Optional.empty()));
-        }
+    FileReport(String name, String layout) {
+        this.name = name;
+        this.layout = layout;
+    }
+
+    /** The file is to be applied. */
+    void choose(Migration migration) {
+        isChosen = true;
+        statements.addAll(migration.statements());
+    }
+
+    boolean isChosen() {
+        return isChosen;
+    }
+
+    void add(Note note) {
+        notes.add(note);
+    }
+
+    void add(Problem problem) {
+        findings.add(new Finding(problem, Optional.empty()));
     }
 
     String name() {
@@ -62,8 +65,18 @@ final class FileReport {
 
     void write(JsonGenerator json, boolean isApplied) throws IOException {
         json.writeStartObject();
-        json.writeBooleanField("applied", isApplied);
+        json.writeBooleanField("applied", isApplied && isChosen);
         json.writeStringField("file", name);
+        json.writeStringField("layout", layout);
+        json.writeArrayFieldStart("notes");
+        for (Note note : notes) {
+            json.writeStartObject();
+            json.writeNumberField("column", note.position().column());
+            json.writeNumberField("line", note.position().line());
+            json.writeStringField("message", note.text());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
         json.writeArrayFieldStart("problems");
         for (Finding finding : findings) {
             Problem problem = finding.problem();

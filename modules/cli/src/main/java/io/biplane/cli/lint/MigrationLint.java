@@ -10,11 +10,13 @@ import io.biplane.runner.sql.SqlLint;
 import io.biplane.runner.sql.SqlSetUp;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.migration.MigrationFiles;
+import io.biplane.scenario.migration.MigrationFolder;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.SetUpSpec;
-import io.biplane.scenario.script.MigrationFiles;
 import io.biplane.scenario.script.NamedRegions;
 import io.biplane.scenario.script.SqlStatement;
+import io.biplane.scenario.source.SourcePosition;
 import io.biplane.search.process.CliEnvironment;
 import io.biplane.search.process.CommandFailure;
 import io.biplane.search.process.ExitCode;
@@ -30,38 +32,54 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Applies SQL files to an empty cluster, and reports every statement that is refused. */
 public final class MigrationLint {
     private static final long PROGRESS_NANOS = 2_000_000_000L;
 
     private final CliEnvironment environment;
+    private final List<MigrationFolder> folders;
 
-    /** By name, in the order in which the files are applied. */
+    /** By name, in the order in which the files are applied; then the others of each folder. */
     private final Map<String, FileReport> files = new LinkedHashMap<>();
 
     /** @throws CommandFailure unless the paths are SQL files, or folders that have some */
     public MigrationLint(List<Path> paths, CliEnvironment environment) {
         this.environment = environment;
+        MigrationFiles reader = new MigrationFiles();
         try {
             for (Path path : paths) {
                 check(path);
             }
-            long bytes = 0;
-            for (Path file : MigrationFiles.named(paths)) {
-                bytes += Files.size(file);
-                if (bytes > MigrationFiles.BYTES_MAX) {
-                    throw CommandFailure.usage("with " + file + ", the SQL files have more than "
-                            + (MigrationFiles.BYTES_MAX >> 20) + " MiB; leave out bulk data");
-                }
-                files.put(file.toString(), new FileReport(file));
-            }
+            folders = reader.read(paths);
         } catch (IOException unreadable) {
             throw CommandFailure.of("cannot read the SQL files", unreadable);
         }
-        if (files.isEmpty()) {
+        for (MigrationFolder folder : folders) {
+            Function<SourcePosition, FileReport> report = at ->
+                    files.computeIfAbsent(at.file(), name -> new FileReport(name, folder.layout()));
+            folder.migrations()
+                    .forEach(one -> report.apply(one.file().position()).choose(one));
+            folder.problems().forEach(one -> report.apply(one.position()).add(one));
+            folder.allNotes().forEach(note -> report.apply(note.position()).add(note));
+            folder.unread().forEach(note -> report.apply(note.position()).add(note));
+        }
+        reader.problems().forEach(one -> file(one.position()).add(one));
+        if (chosenCount() == 0 && unreadCount() == 0 && isSound()) {
             throw CommandFailure.usage("these files only undo migrations; name their folder");
         }
+    }
+
+    private FileReport file(SourcePosition position) {
+        return Objects.requireNonNull(files.get(position.file()));
+    }
+
+    /** Prints the layout, and each file or section that is not applied, to standard error. */
+    public static void printLayout(MigrationFolder folder, CliEnvironment environment) {
+        environment.tell("layout: " + folder.layout());
+        Problems.printNotes(folder.allNotes(), environment);
+        Problems.printNotes(folder.unread(), environment);
     }
 
     /** Whether a path is for this class, and not a scenario. */
@@ -87,9 +105,12 @@ public final class MigrationLint {
     /** @param database in which the files run; empty for the default one */
     public ExitCode run(
             ScenarioFlags flags, Optional<String> database, boolean isJson, ConsoleFlags console) {
+        if (!isJson) {
+            folders.forEach(folder -> printLayout(folder, environment));
+        }
         // Without one file, later ones would be refused only for what it creates.
         boolean isApplied = isSound();
-        if (isApplied) {
+        if (isApplied && chosenCount() > 0) {
             try {
                 ScenarioFile cluster = flags.parse("lint", scenario(), environment);
                 apply(cluster.scenarios(cluster.seed()).getFirst(), database);
@@ -112,7 +133,10 @@ public final class MigrationLint {
             printProblems(console);
             environment.out().print(isApplied ? summary() : "no statement was applied\n");
         }
-        return isSound() ? ExitCode.OK : ExitCode.BAD_SCENARIO;
+        if (!isSound()) {
+            return ExitCode.BAD_SCENARIO;
+        }
+        return unreadCount() > 0 ? ExitCode.INCONCLUSIVE : ExitCode.OK;
     }
 
     /** One node per region is the fastest, and refuses the same statements. Flags can change it. */
@@ -129,7 +153,7 @@ public final class MigrationLint {
                 scenario.clusters().getFirst().virtualClusters().getFirst().name();
         List<SetUpSpec> specs = files.values().stream()
                 .filter(file -> !file.statements().isEmpty())
-                .map(file -> new SetUpSpec(virtualCluster, database, file.statements()))
+                .map(file -> new SetUpSpec(virtualCluster, database, true, file.statements()))
                 .toList();
         MigrationCheck.run(scenario, specs, new Progress());
     }
@@ -147,9 +171,18 @@ public final class MigrationLint {
     private String summary() {
         int refused =
                 files.values().stream().mapToInt(file -> file.problems().size()).sum();
-        return (refused == 0 ? "ok: " : "refused: " + refused + " of ")
-                + count(statementCount(), "statement") + " in " + count(files.size(), "file")
-                + "\n";
+        long unread = unreadCount();
+        return (refused > 0 ? "refused: " + refused + " of " : unread > 0 ? "incomplete: " : "ok: ")
+                + count(statementCount(), "statement") + " in " + count(chosenCount(), "file")
+                + (unread > 0 ? "; " + count(unread, "file") + " could not be read" : "") + "\n";
+    }
+
+    private long chosenCount() {
+        return files.values().stream().filter(FileReport::isChosen).count();
+    }
+
+    private long unreadCount() {
+        return folders.stream().mapToLong(folder -> folder.unread().size()).sum();
     }
 
     private int statementCount() {
@@ -158,7 +191,7 @@ public final class MigrationLint {
                 .sum();
     }
 
-    private static String count(int number, String noun) {
+    private static String count(long number, String noun) {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
 
@@ -179,7 +212,7 @@ public final class MigrationLint {
 
         @Override
         public void refused(SqlStatement statement, SqlError error) {
-            Objects.requireNonNull(files.get(statement.file().name()))
+            file(statement.file().position())
                     .refused(SqlLint.refusal(statement, error), error.code());
         }
     }

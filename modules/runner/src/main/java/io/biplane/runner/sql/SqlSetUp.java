@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Runs one set-up file in one session, driving the simulation. */
+/** Runs each set-up file in a session of its own, driving the simulation. */
 public final class SqlSetUp {
     /** For one statement. Our choice. */
     private static final long PATIENCE_SECONDS = 600;
@@ -36,6 +36,9 @@ public final class SqlSetUp {
     private static final int RETRIES_MAX = 10;
 
     private static final Pattern CREATE_DATABASE = Pattern.compile("(?i)CREATE\\s+DATABASE\\b");
+
+    private static final Pattern USE =
+            Pattern.compile("(?i)(USE|(RE)?SET\\s+(SESSION\\s+)?DATABASE)\\b");
 
     private final Simulation simulation;
     private final NodeSession session;
@@ -56,14 +59,26 @@ public final class SqlSetUp {
     }
 
     /** @throws SetUpFailed with the place of the first statement that fails */
-    public static void run(SetUpSpec file, SimClusters clusters) {
-        run(file, clusters, (statement, error) -> {
+    public static void run(List<SetUpSpec> files, SimClusters clusters) {
+        run(files, clusters, (statement, error) -> {
             throw new SetUpFailed(statement + ": " + SqlErrors.text(error));
         });
     }
 
     /** @throws SetUpFailed if a statement gets no answer */
-    public static void run(SetUpSpec file, SimClusters clusters, Observer observer) {
+    public static void run(List<SetUpSpec> files, SimClusters clusters, Observer observer) {
+        Optional<String> used = Optional.empty();
+        for (SetUpSpec file : files) {
+            used = run(file, used.filter(_ -> file.continues()), clusters, observer);
+        }
+    }
+
+    /**
+     * @param used the database that earlier files have chosen instead of the file's own
+     * @return the same after this file
+     */
+    private static Optional<String> run(
+            SetUpSpec file, Optional<String> used, SimClusters clusters, Observer observer) {
         SimCluster cluster = clusters.of(file.virtualCluster());
         String address = clusters.addressOf(file.virtualCluster());
         // This also waits until the virtual cluster answers.
@@ -71,19 +86,27 @@ public final class SqlSetUp {
                 .must(
                         address,
                         file.database()
+                                .filter(_ -> used.isEmpty())
                                 .map(name -> "CREATE DATABASE IF NOT EXISTS " + Unparser.name(name))
                                 .orElse("SELECT 1"));
         NodeSession session = cluster.nodeServing(address)
                 .orElseThrow(() -> new SetUpFailed("no node is up to run 'setup'"))
                 .openSession(address);
         SqlSetUp setUp = new SqlSetUp(cluster.simulation(), session);
-        file.database()
+        used.or(file::database)
                 .flatMap(name -> setUp.execute(UseDatabase.sql(name), "setup"))
                 .ifPresent(error -> {
                     throw new SetUpFailed("setup: " + SqlErrors.text(error));
                 });
         setUp.run(file, observer);
+        Optional<String> chosen = file.statements().stream()
+                .filter(statement -> USE.matcher(statement.text()).lookingAt())
+                .findFirst()
+                .flatMap(use ->
+                        setUp.answer("SHOW database", use).rows().stream().findFirst())
+                .map(row -> String.valueOf(row.value(0)));
         session.close();
+        return chosen.or(() -> used);
     }
 
     /**

@@ -7,7 +7,7 @@ import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeReader;
 import io.biplane.scenario.language.syntax.TreeWriter;
-import io.biplane.scenario.script.MigrationFiles;
+import io.biplane.scenario.migration.MigrationFiles;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 
@@ -83,7 +83,12 @@ final class SqlFolder {
                 readFile(name, path, position);
             } else if (Files.isDirectory(path)) {
                 for (String inner : MigrationFiles.in(path)) {
-                    readFile(name + "/" + inner, path.resolve(inner), position);
+                    Path file = path.resolve(inner);
+                    if (MigrationFiles.hasText(inner)) {
+                        readFile(name + "/" + inner, file, position);
+                    } else {
+                        add(name + "/" + inner, new Tree.Scalar("\n", false, start(file)));
+                    }
                 }
             }
         } catch (IOException | InvalidPathException unreadable) {
@@ -105,8 +110,7 @@ final class SqlFolder {
             return;
         }
         try {
-            SourcePosition start = new SourcePosition(path.toString(), 1, 1, "");
-            add(name, new Tree.Scalar(MigrationFiles.text(path), false, start));
+            add(name, new Tree.Scalar(MigrationFiles.text(path), false, start(path)));
         } catch (CharacterCodingException _) {
             refuse(
                     name,
@@ -114,6 +118,10 @@ final class SqlFolder {
                     "'" + name + "' is not a text file in UTF-8",
                     "save it as UTF-8");
         }
+    }
+
+    private static SourcePosition start(Path file) {
+        return new SourcePosition(file.toString(), 1, 1, "");
     }
 
     private void refuse(String name, SourcePosition position, String message, String remedy) {

@@ -2,18 +2,20 @@ package io.biplane.scenario.language;
 
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
-import io.biplane.scenario.script.Migrations;
+import io.biplane.scenario.migration.Migration;
+import io.biplane.scenario.migration.MigrationFiles;
+import io.biplane.scenario.migration.MigrationFolder;
 import io.biplane.scenario.script.NamedRegions;
+import io.biplane.scenario.script.SqlFile;
 import io.biplane.scenario.source.SourcePosition;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,12 +33,10 @@ public record StarterScenario(List<String> setUp, List<String> scripts, List<Str
     public static final StarterScenario WITHOUT_SQL =
             new StarterScenario(List.of(), List.of(), List.of());
 
-    private static final Pattern MIGRATION_NAME =
-            Pattern.compile("(.*/)?(V[0-9._]+__|R__|[0-9]+[._/-]).*");
     private static final Pattern DATA_NAME =
             Pattern.compile("(?i)(.*/)?(seeds?|data|fixtures?)\\.sql");
     private static final Pattern SCHEMA_CHANGE =
-            Pattern.compile("(?im)(^|;)[^a-z\\n-]*(CREATE|ALTER)\\s");
+            Pattern.compile("(?im)(^|;)[^a-z\\n-]*(CREATE|ALTER|DROP)\\s");
 
     public StarterScenario {
         setUp = List.copyOf(setUp);
@@ -44,40 +44,32 @@ public record StarterScenario(List<String> setUp, List<String> scripts, List<Str
         regions = List.copyOf(regions);
     }
 
-    /**
-     * Sorts the SQL files below a folder. Numbered migrations and files that create or alter
-     * something are set-up, followed by files such as {@code seed.sql}. All others are scripts.
-     *
-     * @param scenario the file that will be written
-     */
-    public static StarterScenario of(Path folder, Path scenario) throws IOException {
-        List<String> names;
-        try (Stream<Path> all = Files.walk(folder)) {
-            names = Migrations.inOrder(all.filter(Files::isRegularFile)
-                    .map(file -> slashed(folder.relativize(file)))
-                    .toList());
-        }
-        Path base = scenario.toAbsolutePath().normalize().resolveSibling("");
-        List<String> schema = new ArrayList<>();
-        List<String> data = new ArrayList<>();
-        List<String> scripts = new ArrayList<>();
-        List<String> texts = new ArrayList<>();
-        for (String name : names) {
-            Path file = folder.resolve(name);
-            // Only ASCII keywords matter here; loading the scenario checks the encoding.
-            String text = Files.readString(file, StandardCharsets.ISO_8859_1).replace("\0", "");
-            texts.add(text);
-            boolean isSchema = MIGRATION_NAME.matcher(name).matches()
-                    || SCHEMA_CHANGE.matcher(text).find();
-            (isSchema ? schema : DATA_NAME.matcher(name).matches() ? data : scripts)
-                    .add(slashed(base.relativize(file.toAbsolutePath().normalize())));
-        }
-        schema.addAll(data);
-        return new StarterScenario(schema, scripts, NamedRegions.in(texts.stream()));
+    /** Whether a file is a migration, or changes the schema. Others are data or scripts. */
+    public static boolean isSchema(String path, SqlFile file) {
+        return MigrationFolder.isMigration(path, file.text())
+                || SCHEMA_CHANGE.matcher(file.text()).find();
     }
 
-    private static String slashed(Path path) {
-        return path.toString().replace(path.getFileSystem().getSeparator(), "/");
+    /**
+     * The migrations are set-up, followed by files such as {@code seed.sql}. All others are scripts.
+     *
+     * @param others the files that are not {@linkplain #isSchema of the schema}
+     * @param scenario the file that will be written
+     */
+    public static StarterScenario of(
+            MigrationFolder schema, Collection<SqlFile> others, Path scenario) {
+        Path base = scenario.toAbsolutePath().normalize().resolveSibling("");
+        Function<SqlFile, String> relative = file -> MigrationFiles.slashed(
+                base.relativize(Path.of(file.name()).toAbsolutePath().normalize()));
+        Predicate<SqlFile> isData = file -> DATA_NAME.matcher(file.name()).matches();
+        List<SqlFile> setUp = Stream.concat(
+                        schema.migrations().stream().map(Migration::file),
+                        others.stream().filter(isData))
+                .toList();
+        return new StarterScenario(
+                setUp.stream().map(relative).toList(),
+                others.stream().filter(isData.negate()).map(relative).toList(),
+                NamedRegions.in(setUp.stream().map(SqlFile::text)));
     }
 
     /** Such as {@code with 1 set-up file and 4 scripts}, after a space; empty without SQL. */

@@ -12,10 +12,14 @@ import java.util.Optional;
  *
  * @param virtualCluster {@code east.main} where there are several clusters
  * @param database which is created if it does not exist; empty for the default one
+ * @param continues whether it runs in the database that {@code USE} has chosen in the files before
  */
 @NullMarked
 public record SetUpSpec(
-        String virtualCluster, Optional<String> database, List<SqlStatement> statements) {
+        String virtualCluster,
+        Optional<String> database,
+        boolean continues,
+        List<SqlStatement> statements) {
     public SetUpSpec {
         statements = List.copyOf(statements);
     }

@@ -8,7 +8,7 @@ public final class BadScript extends Exception {
 
     private final transient Problem problem;
 
-    BadScript(SqlFile file, int offset, String message, String remedy) {
+    public BadScript(SqlFile file, int offset, String message, String remedy) {
         super(message);
         this.problem = file.problem(offset, message, remedy);
     }

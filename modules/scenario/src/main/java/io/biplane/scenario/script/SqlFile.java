@@ -1,5 +1,6 @@
 package io.biplane.scenario.script;
 
+import io.biplane.scenario.source.Note;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.sql.parse.Secrets;
@@ -44,6 +45,10 @@ public record SqlFile(String name, String text, SourcePosition position) {
 
     private int line(int offset) {
         return (int) text.chars().limit(offset).filter(c -> c == '\n').count() + 1;
+    }
+
+    public Note note(int offset, String words) {
+        return new Note(at(offset), words);
     }
 
     /** @param remedy empty for none */

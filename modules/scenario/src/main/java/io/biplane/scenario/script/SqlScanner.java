@@ -1,7 +1,7 @@
 package io.biplane.scenario.script;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -10,67 +10,61 @@ public final class SqlScanner {
     private static final Pattern DOLLAR_QUOTE =
             Pattern.compile("(?<![\\w$])\\$([A-Za-z_]\\w*)?\\$");
 
-    /** The line from which a migration of goose, sql-migrate or dbmate undoes itself. */
-    private static final Pattern DOWN_SECTION =
-            Pattern.compile("(?im)^--\\s*(\\+goose down|\\+migrate down|migrate:down)\\b");
-
-    private static final Pattern UP_SECTION =
-            Pattern.compile("(?im)^--\\s*(\\+goose up|\\+migrate up|migrate:up)\\b");
+    /** Commands of psql that change no data: pg_dump writes the first two. */
+    private static final Pattern HARMLESS_COMMAND =
+            Pattern.compile("\\\\(restrict|unrestrict|echo|set\\s+ON_ERROR_STOP)\\b");
 
     private final SqlFile file;
     private final String text;
-    private final boolean isSetUp;
+    private final Optional<Matcher> stop;
     private int at;
 
     SqlScanner(SqlFile file) {
-        this(file, false);
+        this(file, Optional.empty());
     }
 
-    private SqlScanner(SqlFile file, boolean isSetUp) {
+    private SqlScanner(SqlFile file, Optional<Pattern> stop) {
         this.file = file;
         this.text = file.text();
-        this.isSetUp = isSetUp;
+        this.stop = stop.map(marker ->
+                marker.matcher(text).useTransparentBounds(true).useAnchoringBounds(false));
     }
 
     /**
-     * The statements of a set-up file, without the down section of a migration.
+     * Adds the statements of a part of a set-up file to a list.
      *
-     * @throws BadScript if it has a backslash command, or leaves a transaction open
+     * @param stop a comment that ends the part, unless it is quoted; starts with a hyphen or #
+     * @return the offset of that comment, or the length of the file
+     * @throws BadScript if the part has a backslash command, or an open quote
      */
-    public static List<SqlStatement> statements(SqlFile file) throws BadScript {
-        SqlScanner scanner = new SqlScanner(file, true);
-        List<SqlStatement> statements = new ArrayList<>();
-        int openedAt = -1;
+    public static int readSetUp(SqlFile file, int from, Pattern stop, List<SqlStatement> statements)
+            throws BadScript {
+        SqlScanner scanner = new SqlScanner(file, Optional.of(stop));
+        scanner.at = from;
         while (scanner.hasNext()) {
-            if (scanner.isAtCommand()) {
+            if (!scanner.isAtCommand()) {
+                statements.add(scanner.statement());
+            } else if (HARMLESS_COMMAND
+                    .matcher(scanner.text)
+                    .region(scanner.at, scanner.text.length())
+                    .lookingAt()) {
+                scanner.skipCommand();
+            } else {
                 throw new BadScript(
                         file,
                         scanner.at,
                         "a set-up file cannot have backslash commands",
                         "remove the line; load rows with INSERT, and name a database under 'setup'");
             }
-            SqlStatement statement = scanner.statement();
-            statements.add(statement);
-            if (!statement.kind().leavesOpen(openedAt >= 0)) {
-                openedAt = -1;
-            } else if (openedAt < 0) {
-                openedAt = statement.offset();
-            }
         }
-        if (openedAt >= 0) {
-            throw new BadScript(file, openedAt, "this transaction never ends", "add COMMIT;");
-        }
-        return statements;
+        return scanner.at;
     }
 
     /** Moves to the next statement or command. */
     boolean hasNext() throws BadScript {
-        while (at < text.length()) {
+        while (at < text.length() && !isAtStop()) {
             if (text.charAt(at) == ';') {
                 at++;
-            } else if (isAtDownSection()) {
-                Matcher up = UP_SECTION.matcher(text);
-                at = up.find(at) ? up.start() : text.length();
             } else if (!skipBlank()) {
                 return true;
             }
@@ -78,11 +72,10 @@ public final class SqlScanner {
         return false;
     }
 
-    private boolean isAtDownSection() {
-        return isSetUp
-                && text.startsWith("--", at)
-                && (at == 0 || text.charAt(at - 1) == '\n')
-                && DOWN_SECTION.matcher(text).region(at, text.length()).lookingAt();
+    private boolean isAtStop() {
+        return (text.charAt(at) == '-' || text.charAt(at) == '#')
+                && stop.isPresent()
+                && stop.get().region(at, text.length()).lookingAt();
     }
 
     boolean isAtCommand() {
@@ -101,14 +94,11 @@ public final class SqlScanner {
         return at;
     }
 
-    /** Reads up to a semicolon, a backslash, a down section or the end of the file. */
+    /** Reads up to a semicolon, a backslash, the stop comment or the end of the file. */
     SqlStatement statement() throws BadScript {
         int start = at;
         int end = at;
-        while (at < text.length()
-                && text.charAt(at) != ';'
-                && !isAtCommand()
-                && !isAtDownSection()) {
+        while (at < text.length() && text.charAt(at) != ';' && !isAtCommand() && !isAtStop()) {
             if (!skipBlank()) {
                 skipToken();
                 end = at;

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.model.SetUpSpec;
 import io.biplane.scenario.script.SqlStatement;
+import io.biplane.scenario.source.Note;
 import io.biplane.scenario.source.Problem;
 
 import org.junit.jupiter.api.Test;
@@ -82,6 +84,27 @@ class SqlFilesTest {
     }
 
     @Test
+    void when_aFolderIsRead_then_aNoteSaysHowAndUseLastsUntilAnEntryNamesItsDatabase()
+            throws Exception {
+        write("db/sqitch.plan", "b\na\n");
+        write("db/deploy/a.sql", "SELECT 2");
+        write("db/deploy/b.sql", "SELECT 1");
+        write("db/revert/b.sql", "SELECT 0");
+        write("c.sql", "SELECT 3");
+        ScenarioFile file = load("setup: [db, c.sql, { path: c.sql, database: d }]");
+        assertThat(file.notes())
+                .map(Note::text)
+                .containsExactly("layout: Sqitch; skipped: it is no deploy script (b.sql)");
+        Scenario stored = ScenarioFile.parse("s.yaml", file.expanded(1), Overrides.NONE)
+                .scenarios(1)
+                .getFirst();
+        assertThat(setUp(stored)).containsExactly("SELECT 1", "SELECT 2", "SELECT 3", "SELECT 3");
+        assertThat(stored.setUp())
+                .map(SetUpSpec::continues)
+                .containsExactly(false, true, true, false);
+    }
+
+    @Test
     void when_aFileIsSavedOnWindows_then_itGivesTheSameScenario() throws Exception {
         String clean = "-- café\nSELECT 'a\n\n\tb ';\nSELECT 2";
         write("a.sql", clean + "\n");
@@ -113,6 +136,7 @@ class SqlFilesTest {
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             setup: nowhere.sql                                                          | s.yaml:3:8: there is no file
             setup: open.sql                                                             | open.sql:2:1: this transaction never ends
+            setup: coded                                                                | 2_fill.go:1:1: the set-up would be incomplete
             setup: latin.sql                                                            | 'latin.sql' is not a text file in UTF-8
             setup: big.sql                                                              | the SQL files have more than 4 MiB
             load: { a: { workload: sql } }                                              | needs a script
@@ -122,6 +146,8 @@ class SqlFilesTest {
             """)
     void when_theSqlOfAScenarioIsWrong_then_theProblemSaysWhere(String keys, String problem)
             throws Exception {
+        write("coded/1.sql", "SELECT 1");
+        write("coded/2_fill.go", "package coded");
         write("open.sql", "SELECT 1;\nBEGIN;\nSELECT 2;");
         Files.writeString(folder.resolve("latin.sql"), "SELECT 'é'", StandardCharsets.ISO_8859_1);
         write("big.sql", keys.contains("big") ? " ".repeat(5 << 20) : "");

@@ -50,7 +50,8 @@ public final class CheckExpressions {
         // Its types are those of the columns, whatever the statement's database and search path.
         UserTypes ofStatement = parameters.userTypes();
         parameters.useTypes(UserTypes.NONE);
-        Scalar bound = new ExprBinder(scope, parameters, AggregateCollector.none("check constraints"))
+        Scalar bound = new ExprBinder(
+                        scope, parameters, AggregateCollector.none("check constraints"))
                 .condition(condition, "CHECK");
         parameters.useTypes(ofStatement);
         return bound;

@@ -386,10 +386,9 @@ final class ExprBinder {
             first = link.operand();
         }
         depth += chain.size();
-        Scalar value =
-                isEmptyArray(first)
-                        ? emptyArray(first, Stream.of(type(chain.element().type())))
-                        : bind(first);
+        Scalar value = isEmptyArray(first)
+                ? emptyArray(first, Stream.of(type(chain.element().type())))
+                : bind(first);
         depth -= chain.size();
         for (Expr.Cast link : chain) {
             SqlType type = type(link.type());

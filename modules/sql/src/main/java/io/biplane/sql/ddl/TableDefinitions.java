@@ -87,12 +87,12 @@ final class TableDefinitions {
     static TableDescriptor describe(
             ObjectStatement.CreateTableAs create, List<ColumnDescriptor> given) {
         List<ColumnDescriptor> columns = new ArrayList<>(given);
-        TableDescriptor plain =
-                new TableDescriptor(0, 1, create.name().table(), given, List.of());
+        TableDescriptor plain = new TableDescriptor(0, 1, create.name().table(), given, List.of());
         for (ObjectStatement.CreateTableAs.Family family : create.families()) {
             for (Name member : family.columns()) {
                 int at = IndexDefinitions.ordinal(plain, member);
-                columns.set(at, columns.get(at).withFamily(Optional.of(family.name().text())));
+                columns.set(
+                        at, columns.get(at).withFamily(Optional.of(family.name().text())));
             }
         }
         if (create.key().isEmpty()) {
@@ -105,7 +105,9 @@ final class TableDefinitions {
         Statement.IndexDefinition key = create.key().get().index();
         return ColumnFamilies.assigned(plain.toBuilder()
                 .columns(columns)
-                .key(IndexDefinitions.key(plain, key, TextSettings.DEFAULT).columns(), key.options())
+                .key(
+                        IndexDefinitions.key(plain, key, TextSettings.DEFAULT).columns(),
+                        key.options())
                 .build());
     }
 

@@ -66,7 +66,8 @@ public enum Unsupported {
             "Leave it out: databases use UTF8 and the C locale, and have no owner."),
     INTERVAL_FIELD(
             "this field in an interval type", "Use INTERVAL, and date_trunc for its values."),
-    EXTENSION("the extension %s", "Leave it out: only uuid-ossp, pgcrypto and pg_trgm are accepted."),
+    EXTENSION(
+            "the extension %s", "Leave it out: only uuid-ossp, pgcrypto and pg_trgm are accepted."),
     CHANGE_IN_TRANSACTION(
             "%s in a transaction that has not created the table",
             "Run it outside a transaction, or SET autocommit_before_ddl = on."),

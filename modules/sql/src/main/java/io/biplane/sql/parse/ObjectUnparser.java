@@ -104,8 +104,9 @@ final class ObjectUnparser {
         create.columns().forEach(column -> elements.add(Unparser.name(column.text())));
         create.key().ifPresent(key -> elements.add("PRIMARY KEY" + Unparser.columns(key.index())));
         create.families()
-                .forEach(family -> elements.add("FAMILY " + Unparser.name(family.name().text())
-                        + " " + Unparser.names(family.columns())));
+                .forEach(family ->
+                        elements.add("FAMILY " + Unparser.name(family.name().text()) + " "
+                                + Unparser.names(family.columns())));
         return elements.isEmpty() ? "" : " (" + String.join(", ", elements) + ")";
     }
 

@@ -101,7 +101,8 @@ final class TableBuilder {
                 keys.add(key);
             }
             if (!element.FAMILY().isEmpty()) {
-                List<Name> names = members.stream().map(Statement.IndexColumn::name).toList();
+                List<Name> names =
+                        members.stream().map(Statement.IndexColumn::name).toList();
                 families.add(new ObjectStatement.CreateTableAs.Family(
                         element.family == null
                                 ? familyName(names, families.size(), element)

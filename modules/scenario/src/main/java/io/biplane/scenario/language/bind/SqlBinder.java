@@ -8,16 +8,17 @@ import io.biplane.scenario.language.schema.Fields;
 import io.biplane.scenario.language.schema.MapShape;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.syntax.Tree;
+import io.biplane.scenario.migration.Migration;
+import io.biplane.scenario.migration.MigrationFolder;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.SetUpSpec;
 import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.scenario.script.BadScript;
 import io.biplane.scenario.script.Execution;
-import io.biplane.scenario.script.Migrations;
 import io.biplane.scenario.script.Script;
 import io.biplane.scenario.script.ScriptParser;
 import io.biplane.scenario.script.SqlFile;
-import io.biplane.scenario.script.SqlScanner;
+import io.biplane.scenario.source.Note;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 
@@ -79,31 +80,44 @@ final class SqlBinder {
             Optional<String> database = entry.optional(SqlKeys.SET_UP_DATABASE)
                     .or(() -> first.filter(load -> load.virtualCluster().equals(virtualCluster))
                             .flatMap(load -> load.workload().database()));
-            for (SqlFile file : filesAt(entry.value(SqlKeys.PATH), entry.position(SqlKeys.PATH))) {
-                try {
-                    specs.add(new SetUpSpec(virtualCluster, database, SqlScanner.statements(file)));
-                } catch (BadScript bad) {
-                    context.report(bad.problem());
-                }
+            boolean continues = !specs.isEmpty()
+                    && entry.optional(SqlKeys.SET_UP_DATABASE).isEmpty()
+                    && specs.getLast().virtualCluster().equals(virtualCluster)
+                    && specs.getLast().database().equals(database);
+            for (Migration file :
+                    migrationsAt(entry.value(SqlKeys.PATH), entry.position(SqlKeys.PATH))) {
+                specs.add(new SetUpSpec(virtualCluster, database, continues, file.statements()));
+                continues = true;
             }
         }
         return specs;
     }
 
-    private List<SqlFile> filesAt(String path, SourcePosition position) {
-        List<SqlFile> found = files.containsKey(path)
-                ? List.of(files.get(path))
-                : Migrations.inOrder(files.keySet().stream()
-                                .filter(name -> name.startsWith(path + "/"))
-                                .map(name -> name.substring(path.length() + 1))
-                                .toList())
-                        .stream()
-                        .map(name -> files.get(path + "/" + name))
-                        .toList();
-        if (found.isEmpty()) {
-            missing(path, "no file, and no folder with .sql files,", position);
+    private List<Migration> migrationsAt(String path, SourcePosition position) {
+        SqlFile single = files.get(path);
+        SortedMap<String, SqlFile> inner = new TreeMap<>();
+        files.forEach((name, file) -> {
+            if (name.startsWith(path + "/")) {
+                inner.put(name.substring(path.length() + 1), file);
+            }
+        });
+        MigrationFolder folder =
+                single == null ? MigrationFolder.of(inner) : MigrationFolder.of(single);
+        folder.problems().forEach(context::report);
+        for (Note unread : folder.unread()) {
+            report(
+                    unread.position(),
+                    "the set-up would be incomplete; " + unread.text(),
+                    "name a dump of the schema under 'setup', or list the SQL files one by one");
         }
-        return found;
+        if (folder.migrations().isEmpty()
+                && folder.problems().isEmpty()
+                && folder.unread().isEmpty()) {
+            missing(path, "no file, and no folder with .sql files,", position);
+        } else if (single == null || !folder.allNotes().isEmpty()) {
+            context.note(position, folder.summary());
+        }
+        return folder.migrations();
     }
 
     private void missing(String path, String what, SourcePosition position) {
