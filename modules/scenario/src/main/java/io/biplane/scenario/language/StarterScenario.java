@@ -51,7 +51,7 @@ public record StarterScenario(List<String> setUp, List<String> scripts, List<Str
     }
 
     /**
-     * The migrations are set-up, followed by files such as {@code seed.sql}. All others are scripts.
+     * The migrations are set-up, followed by files such as {@code seed.sql}. Others are scripts.
      *
      * @param others the files that are not {@linkplain #isSchema of the schema}
      * @param scenario the file that will be written

@@ -13,7 +13,7 @@ enum Markers {
     MYBATIS("MyBatis Migrations", "(?!)", "--\\s*//\\s*@undo\\b"),
     PLAY("Play evolutions", "(#|--).*!Ups\\b", "(#|--).*!Downs\\b"),
     NODE_PG_MIGRATE("node-pg-migrate", "--[ \\t-]*up\\s+migration", "--[ \\t-]*down\\s+migration"),
-    /** Many small runners use {@code -- Up} and {@code -- Down}, or a variant such as {@code @up}. */
+    /** Small runners use {@code -- Up} and {@code -- Down}, or a variant such as {@code @up}. */
     UP_AND_DOWN("files with Up and Down sections", alone("up"), alone("down"));
 
     final String tool;

@@ -33,6 +33,8 @@ class GrammarTest {
                 "WITH j AS (SHOW JOBS) SELECT INTERVAL '1' DAY, ~a << 2, s LIKE ANY (b) FROM j, [SHOW RANGES FROM TABLE t], t@i FOR UPDATE NOWAIT LIMIT 1",
                 "DELETE FROM t@{FORCE_INDEX=i} WHERE a > 0 ORDER BY a LIMIT 1 RETURNING NOTHING",
                 "ALTER ROLE r IN DATABASE d SET search_path = a, b",
+                "CREATE TABLE t (a PRIMARY KEY FAMILY f, b, FAMILY g (b)) AS SELECT d.s.t.a::d.s.e, s.t.b",
+                "CREATE TABLE t (PRIMARY KEY (a), FAMILY f (a), a d.s.e[])",
                 "CREATE ROLE r CREATEDB VALID UNTIL '2030-01-01' CONNECTION LIMIT -1",
                 "BACKUP d.t INTO $$s3://b$$"
             })
