@@ -26,6 +26,7 @@ import io.biplane.testbed.cluster.Location;
 import io.biplane.testbed.cluster.PlacedRange;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
+import io.biplane.testbed.cluster.StoredTables;
 import io.biplane.testbed.result.Outcome;
 
 import java.util.ArrayList;
@@ -33,6 +34,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Verbs an administrator carries out by SQL or by the cluster's admin calls. */
 final class AdminVerbs {
@@ -300,13 +303,21 @@ final class AdminVerbs {
         String key = split.key()
                 .orElseGet(
                         () -> String.valueOf(targets.splitKey(firing.step().id(), split.table())));
-        String database = cluster.storedTables()
-                .named(virtualCluster, split.table())
-                .map(table -> Unparser.name(table.name().database()) + "."
-                        + Unparser.schema(table.name().schema()) + ".")
-                .orElse("");
-        String statement = "ALTER TABLE " + database + Unparser.name(split.table())
-                + " SPLIT AT VALUES ('" + key.replace("'", "''") + "')";
+        RangeRef.OfTable table = new RangeRef.OfTable(split.virtualCluster(), split.table(), 1);
+        if (targets.ambiguity(table).isPresent()) {
+            refuse(table, firing);
+            return;
+        }
+        String name = targets.tables()
+                .stored(table)
+                .map(StoredTables.Table::name)
+                .map(found -> Unparser.name(found.database()) + "."
+                        + Unparser.schema(found.schema()) + "." + Unparser.name(found.table()))
+                .orElseGet(() -> Stream.of(split.table().split("\\."))
+                        .map(Unparser::name)
+                        .collect(Collectors.joining(".")));
+        String statement =
+                "ALTER TABLE " + name + " SPLIT AT VALUES ('" + key.replace("'", "''") + "')";
         waiting.forOperatorsNode(
                 cluster,
                 again -> cluster.runSql(virtualCluster, statement, result -> {
@@ -317,6 +328,13 @@ final class AdminVerbs {
                         firing.progress().complete();
                     }
                 }));
+    }
+
+    private void refuse(RangeRef reference, Firing firing) {
+        String why = targets.ambiguity(reference).orElse("there is no such range");
+        firing.progress().missed(StepOutcome.Ending.NOBODY, why);
+        firing.progress().check(Outcome.BROKEN, firing.demand(), why);
+        firing.progress().complete();
     }
 
     private static boolean isTransient(SqlError error) {
@@ -356,9 +374,7 @@ final class AdminVerbs {
         Optional<PlacedRange> range = targets.range(reference);
         SimNode to = world.clusters().node(firing.nodes().get(0));
         if (range.isEmpty()) {
-            progress.missed(StepOutcome.Ending.NOBODY, "there is no such range");
-            progress.check(Outcome.BROKEN, firing.demand(), "there is no such range");
-            progress.complete();
+            refuse(reference, firing);
         } else if (effects.idle(firing.step().verb(), to).isPresent()) {
             progress.complete();
         } else {

@@ -133,7 +133,14 @@ final class BackupVerbs {
                         firing.step().group(),
                         verb.virtualCluster(),
                         verb.loads(),
-                        firing.progress().atNanos());
+                        firing.progress().atNanos(),
+                        world.streams()
+                                .watch()
+                                .downNanos(
+                                        world.loads()
+                                                .load(verb.loads().getFirst())
+                                                .virtualCluster(),
+                                        world.simulation().nowNanos()));
         return earlierJobs -> {
             if (world.loads().areOver()) {
                 return;

@@ -1,5 +1,6 @@
 package io.biplane.runner;
 
+import io.biplane.base.id.RangeId;
 import io.biplane.scenario.timeline.Condition;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.testbed.cluster.Availability;
@@ -9,8 +10,10 @@ import io.biplane.testbed.observe.RunRecorder;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** Answers whether a state that a step waits for holds now. */
 final class Conditions {
@@ -50,11 +53,15 @@ final class Conditions {
             return recorder.countSinceZero(event.kind()) > 0;
         }
         if (condition instanceof Condition.Staged staged) {
-            String table =
-                    staged.table().virtualCluster() + "." + staged.table().table() + "/";
+            String virtualCluster = staged.table().virtualCluster();
+            SimCluster cluster = world.clusters().of(virtualCluster);
             return world.stagings()
                     .range()
-                    .filter(range -> targets.nameOf(range).startsWith(table))
+                    .filter(range -> world.clusters().of(range) == cluster)
+                    .flatMap(range ->
+                            cluster.range(RangeId.parse(world.clusters().within(range))))
+                    .flatMap(range ->
+                            targets.tables().span(staged.table()).filter(range.span()::overlaps))
                     .isPresent();
         }
         if (condition instanceof Condition.Finalized finalized) {
@@ -97,6 +104,16 @@ final class Conditions {
                 .filter(sides -> sides.get(0).stream()
                         .allMatch(name -> is(world.clusters().node(name), node.state())))
                 .isPresent();
+    }
+
+    /** Why a condition cannot hold, if its table's name is ambiguous. */
+    Optional<String> ambiguity(Condition condition) {
+        if (condition instanceof Condition.Staged staged) {
+            return targets.ambiguity(staged.table());
+        }
+        return condition instanceof Condition.Node node
+                ? targets.ambiguity(Stream.of(node.node()))
+                : Optional.empty();
     }
 
     private boolean is(SimNode node, Condition.NodeState state) {

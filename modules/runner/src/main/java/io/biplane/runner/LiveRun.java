@@ -65,7 +65,7 @@ public final class LiveRun implements AutoCloseable {
         this.targets = new TargetResolver(
                 scenario,
                 world.clusters(),
-                world.loads()::gatewayOf,
+                world.loads(),
                 world::coordinator,
                 world.stagings()::gateway,
                 simulation()::random);

@@ -21,6 +21,7 @@ import org.jspecify.annotations.NullMarked;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -30,8 +31,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One firing of the verb {@code rollout}: the rolling update of a Kubernetes StatefulSet. Like one
- * with {@code podManagementPolicy: Parallel}, it watches only the node that it has replaced last.
+ * One firing of the verb {@code rollout}: the rolling update of a Kubernetes StatefulSet. It goes
+ * on only while all nodes that it has replaced are ready, and restarts those that exit by
+ * themselves.
  *
  * <pre>
  *   [replication] → SIGTERM → exit, or SIGKILL after the grace → start → probes → min_ready → next
@@ -44,6 +46,11 @@ final class Rollout {
     /** A process that gets SIGTERM drains without a time limit of its own. */
     private static final DrainOptions SIGTERM = new DrainOptions(Duration.ZERO, true);
 
+    /** Source: Kubernetes, "Pod Lifecycle": the back-off starts at 10 s and doubles up to 5 min. */
+    private static final long BACK_OFF_NANOS_MIN = 10_000_000_000L;
+
+    private static final long BACK_OFF_NANOS_MAX = 300_000_000_000L;
+
     private final ProcessVerb.Rollout verb;
     private final Firing firing;
     private final Surroundings run;
@@ -51,6 +58,11 @@ final class Rollout {
 
     /** The nodes that have not had their turn, the next one first. */
     private final Deque<Location> left = new ArrayDeque<>();
+
+    /** The nodes that have had their turn, in that order. */
+    private final List<Location> replaced = new ArrayList<>();
+
+    private boolean hasEnded;
 
     /** The nodes that were killed before their drains had ended. */
     private final List<String> killed = new ArrayList<>();
@@ -85,14 +97,17 @@ final class Rollout {
         left.removeIf(node -> !node.isMember());
         // Starting a node that is down takes nothing from the cluster.
         boolean isHarmless = !left.isEmpty() && !left.element().machine().isRunning();
+        long deadlineNanos = deadlineNanos();
         await(
-                () -> verb.waitsForReplication() && !isHarmless
+                () -> verb.waitsForReplication() && !isHarmless && unreadiness().isEmpty()
                         ? underReplication()
                         : Optional.empty(),
-                deadlineNanos(),
+                deadlineNanos,
                 () -> {
-                    if (left.isEmpty()) {
-                        firing.progress().complete();
+                    if (unreadiness().isPresent()) {
+                        awaitReady(deadlineNanos);
+                    } else if (left.isEmpty()) {
+                        end();
                     } else {
                         withinBudget(left.remove());
                     }
@@ -102,7 +117,14 @@ final class Rollout {
     private void withinBudget(Location node) {
         Optional<String> objection = objection(node);
         if (objection.isEmpty()) {
-            await(() -> lackOfPower(node.machine()), deadlineNanos(), () -> terminate(node));
+            await(() -> lackOfPower(node.machine()), deadlineNanos(), () -> {
+                if (unreadiness().isEmpty()) {
+                    terminate(node);
+                } else {
+                    left.addFirst(node);
+                    next();
+                }
+            });
             return;
         }
         firing.progress().heldBack(objection.get());
@@ -166,31 +188,58 @@ final class Rollout {
     private void start(Location location) {
         SimNode node = location.machine();
         node.restart(verb.version().orElse(node.binary()));
+        replaced.add(location);
+        restartOnExit(location, BACK_OFF_NANOS_MIN);
         awaits(node.name() + " had not been probed yet");
         long deadlineNanos = deadlineNanos();
-        simulation.after(verb.readiness().delayNanos(), () -> awaitReady(location, deadlineNanos));
+        simulation.after(verb.readiness().delayNanos(), () -> awaitReady(deadlineNanos));
     }
 
-    private void awaitReady(Location node, long deadlineNanos) {
+    /**
+     * Restarts a process that has exited by itself, as a kubelet does. One that a step has killed
+     * stays down.
+     *
+     * @param backOffNanos from the exit until the restart
+     */
+    private void restartOnExit(Location location, long backOffNanos) {
+        BooleanSupplier hasExited = () -> location.isMember()
+                && !location.machine().isRunning()
+                && location.machine().endedItself().isPresent();
+        run.waiting().until(() -> hasEnded || isOver() || hasExited.getAsBoolean(), () -> {
+            if (hasEnded || isOver()) {
+                return;
+            }
+            simulation.after(backOffNanos, () -> {
+                if (!hasEnded && !isOver() && hasExited.getAsBoolean()) {
+                    firing.progress()
+                            .note(location.machine().name() + " is started again by the rollout");
+                    location.machine().boot();
+                }
+                restartOnExit(location, Math.min(2 * backOffNanos, BACK_OFF_NANOS_MAX));
+            });
+        });
+    }
+
+    private void awaitReady(long deadlineNanos) {
         await(
-                () -> unreadiness(node),
+                this::unreadiness,
                 deadlineNanos,
-                () -> stayReady(node, verb.readiness().minReadyNanos(), deadlineNanos));
+                () -> stayReady(verb.readiness().minReadyNanos(), deadlineNanos));
     }
 
-    /** A probe that fails starts {@code min_ready} again. */
-    private void stayReady(Location node, long leftNanos, long deadlineNanos) {
+    /** A probe of any replaced node that fails starts {@code min_ready} again. */
+    private void stayReady(long leftNanos, long deadlineNanos) {
         long periodNanos = verb.readiness().periodNanos();
-        awaits(node.machine().name() + " had not been ready for min_ready yet");
+        awaits(replaced.getLast().machine().name() + " had not been ready for min_ready yet");
         if (leftNanos < periodNanos) {
             simulation.after(leftNanos, this::next);
             return;
         }
         simulation.after(periodNanos, () -> {
-            if (unreadiness(node).isPresent()) {
-                awaitReady(node, deadlineNanos);
+            if (unreadiness().isPresent()) {
+                awaitReady(deadlineNanos);
             } else {
-                stayReady(node, leftNanos - periodNanos, deadlineNanos);
+                stayReady(leftNanos - periodNanos, deadlineNanos);
             }
         });
     }
@@ -218,6 +267,11 @@ final class Rollout {
     private void fail(String why) {
         firing.progress().check(Outcome.BROKEN, firing.demand(), why);
         firing.progress().missed(StepOutcome.Ending.IN_PART, "the rollout stopped before its end");
+        end();
+    }
+
+    private void end() {
+        hasEnded = true;
         firing.progress().complete();
     }
 
@@ -225,6 +279,13 @@ final class Rollout {
         return node.host().isPowered()
                 ? Optional.empty()
                 : Optional.of(new Obstacle(node.name() + " is switched off", isLost(node)));
+    }
+
+    /** The first replaced node that is not ready; one that never will be has priority. */
+    private Optional<Obstacle> unreadiness() {
+        return replaced.stream()
+                .flatMap(node -> unreadiness(node).stream())
+                .min(Comparator.comparing(obstacle -> !obstacle.isPermanent()));
     }
 
     /** Why {@code /health?ready=1} would fail. A node that has left the cluster needs no probe. */
@@ -235,7 +296,7 @@ final class Rollout {
         }
         if (node.endedItself().isPresent()) {
             return Optional.of(new Obstacle(
-                    node.name() + " ended itself: " + node.endedItself().get(), isLost(node)));
+                    node.name() + " ended itself: " + node.endedItself().get(), false));
         }
         Optional<String> refusal = node.refusal()
                 .map(why -> node.name() + " refused to start: " + why)

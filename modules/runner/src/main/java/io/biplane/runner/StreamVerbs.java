@@ -91,7 +91,7 @@ final class StreamVerbs {
                 if (verb.isPlanned()) {
                     switchOver(leg);
                 } else {
-                    complete(leg, verb.toNanos().map(world.streams()::timestamp));
+                    complete(leg, verb.toNanos().map(world.streams()::timestamp), false);
                 }
             });
         }
@@ -107,7 +107,7 @@ final class StreamVerbs {
                 await(
                         "operations of the clients were still in flight",
                         () -> held.stream().allMatch(world.loads()::isAtRest),
-                        () -> complete(leg, Optional.of(afterLastWrite(leg))));
+                        () -> complete(leg, Optional.of(afterLastWrite(leg)), true));
             });
         }
 
@@ -122,14 +122,14 @@ final class StreamVerbs {
                             .orElseThrow());
         }
 
-        private void complete(Leg leg, Optional<Timestamp> time) {
+        private void complete(Leg leg, Optional<Timestamp> time, boolean isPlanned) {
             boolean wasRequested = leg.hasFailoverTime();
             run(
                     leg.to(),
                     sql.complete(leg.to(), time),
                     () -> !wasRequested && leg.hasFailoverTime(),
                     () -> {
-                        leg.onClientsFollow();
+                        leg.onClientsFollow(isPlanned);
                         poll(leg.to(), "data_state", "ready", () -> serve(leg));
                     });
         }

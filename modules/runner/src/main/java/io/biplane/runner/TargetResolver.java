@@ -3,11 +3,13 @@ package io.biplane.runner;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
 import io.biplane.base.random.SimRandom;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
 import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kv.keys.Keyspace;
+import io.biplane.kv.keys.TenantKeys;
 import io.biplane.runner.step.Spares;
 import io.biplane.runner.step.StepEffects;
 import io.biplane.scenario.model.Scenario;
@@ -57,7 +59,6 @@ final class TargetResolver {
     /**
      * Over all clusters of a scenario.
      *
-     * @param gatewayOf node of a client's session by the client's name; empty text when unknown
      * @param coordinatorOf node that runs a job, as {@code coordinator(…)} names it
      * @param stagedGateway gateway of the transaction that was staged at this instant
      * @param streams random numbers by the stream's name
@@ -65,7 +66,7 @@ final class TargetResolver {
     TargetResolver(
             Scenario scenario,
             SimClusters clusters,
-            UnaryOperator<String> gatewayOf,
+            Loads loads,
             Function<String, Optional<String>> coordinatorOf,
             Supplier<Optional<String>> stagedGateway,
             Function<String, SimRandom> streams) {
@@ -73,8 +74,8 @@ final class TargetResolver {
         this.coordinatorOf = coordinatorOf;
         this.scenario = scenario;
         this.clusters = clusters;
-        this.tables = new TableRanges(scenario, clusters);
-        this.gatewayOf = gatewayOf;
+        this.tables = new TableRanges(scenario, clusters, loads);
+        this.gatewayOf = loads::gatewayOf;
         this.streams = streams;
         scenario.timeline().forEach(step -> byChanceAlone.add(step.id()));
     }
@@ -196,7 +197,28 @@ final class TargetResolver {
         return cluster.ranges().stream()
                 .filter(range -> nameWithin(cluster, range.id()).equals(virtualCluster + ".system"))
                 .findFirst()
+                .or(() -> cluster.storedTables()
+                        .tenantOf(virtualCluster)
+                        .filter(tenant -> !tenant.isSystem())
+                        .map(tenant -> cluster.ranges(Span.of(TenantKeys.prefix(tenant)))
+                                .getFirst()))
                 .orElseGet(cluster::systemTablesRange);
+    }
+
+    TableRanges tables() {
+        return tables;
+    }
+
+    /** Why one of some targets is refused, if its table's name is ambiguous. */
+    Optional<String> ambiguity(Stream<Target> targets) {
+        return targets.flatMap(target -> target instanceof Target.OfRange role
+                        ? ambiguity(role.range()).stream()
+                        : Stream.empty())
+                .findFirst();
+    }
+
+    Optional<String> ambiguity(RangeRef range) {
+        return range instanceof RangeRef.OfTable table ? tables.ambiguity(table) : Optional.empty();
     }
 
     /**
@@ -240,8 +262,9 @@ final class TargetResolver {
         }
         return cluster.config().virtualClusters().stream()
                 .map(VirtualClusterConfig::name)
-                .filter(name -> cluster.tableRanges(name, 0).stream()
-                        .anyMatch(range -> range.span().start().startsWith(start)))
+                .filter(name -> cluster.config().virtualized()
+                        && cluster.tableSpan(name, 0).start().startsWith(start)
+                        && cluster.tableSpan(name, 0).start().compareTo(start) > 0)
                 .findFirst()
                 .map(name -> name + ".system")
                 .orElseGet(() -> KeyPrinter.print(start)

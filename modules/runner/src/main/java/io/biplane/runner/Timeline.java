@@ -325,9 +325,12 @@ final class Timeline {
             return "it is due at " + DurationText.print(at.atNanos()) + ", and the run ended at "
                     + DurationText.print(endNanos);
         }
+        Optional<String> ambiguity = state.step.trigger() instanceof StepTrigger.When when
+                ? conditions.ambiguity(when.condition())
+                : Optional.empty();
         return state.triggered
                 ? "what it waits for came too late for a run of " + DurationText.print(endNanos)
-                : "it fires " + state.step.trigger();
+                : ambiguity.orElse("it fires " + state.step.trigger());
     }
 
     /**

@@ -343,7 +343,7 @@ final class VariantRun implements AutoCloseable {
         return new TargetResolver(
                 scenario,
                 world.clusters(),
-                loads::gatewayOf,
+                loads,
                 world::coordinator,
                 world.stagings()::gateway,
                 simulation()::random);

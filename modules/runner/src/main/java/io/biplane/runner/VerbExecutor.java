@@ -231,7 +231,8 @@ final class VerbExecutor {
     void begin(TimelineStep step, Progress progress) {
         remedies.fired(step);
         List<SimNode> justStarted = endWhatIsDue(step);
-        long patienceNanos = step.drawsNode() ? 0 : ROLE_PATIENCE_NANOS;
+        long patienceNanos =
+                step.drawsNode() || ambiguity(step).isPresent() ? 0 : ROLE_PATIENCE_NANOS;
         long deadline = world.simulation().nowNanos() + patienceNanos;
         List<List<String>> sides = new ArrayList<>();
         BooleanSupplier isHealed = isHealedFromNow(step);
@@ -412,10 +413,18 @@ final class VerbExecutor {
                         .map(sides -> new Firing(step, sides, firing.progress()));
     }
 
+    private Optional<String> ambiguity(TimelineStep step) {
+        return targets.ambiguity(step.verb().sides().stream().flatMap(List::stream));
+    }
+
     private void findsNobody(Firing firing) {
         Progress progress = firing.progress();
         progress.began(firing.step().verb().name() + " (nobody has the role)", List.of());
-        if (firing.step().isDrawn()) {
+        Optional<String> ambiguity = ambiguity(firing.step());
+        if (ambiguity.isPresent()) {
+            progress.missed(StepOutcome.Ending.NOBODY, ambiguity.get());
+            progress.check(Outcome.BROKEN, firing.demand(), ambiguity.get());
+        } else if (firing.step().isDrawn()) {
             firing.missed(StepOutcome.Ending.NOBODY, "there was no node to choose");
         } else {
             String why = "no node had the role it names for 10 s";

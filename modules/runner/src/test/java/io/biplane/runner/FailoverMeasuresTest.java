@@ -58,9 +58,8 @@ class FailoverMeasuresTest {
                 .as("%s", result.findings().checks())
                 .isEqualTo(RunVerdict.PASSED);
         assertThat(value(result, "dr.lost_writes")).isEqualTo(lost.size()).isGreaterThan(300);
-        // One latency longer, and at most one interval between two operations shorter.
-        assertThat(value(result, "dr.rpo") - (lastByOld - lost.get(0).atNanos()))
-                .isBetween(0.0, 20e6);
+        // From the failover time until the wipe.
+        assertThat(value(result, "dr.rpo")).isEqualTo(32e9);
         assertThat(firstByNew - lastByOld - value(result, "dr.rto")).isBetween(0.0, 100e6);
     }
 
@@ -92,6 +91,31 @@ class FailoverMeasuresTest {
                 .as("%s", result.findings().checks())
                 .isEqualTo(RunVerdict.PASSED);
         assertThat(value(result, "dr.lost_writes")).isZero();
+        assertThat(value(result, "dr.rpo")).isZero();
+    }
+
+    @Test
+    void when_theLoadIsLongOver_then_theRpoEndsWithThePrimaryOrElseWithTheFailover(
+            @TempDir Path folder) throws Exception {
+        String quiet = """
+                scenario: nobody writes after the recovery point
+                clusters:
+                  east: { nodes: 1, storage: heap }
+                  west: { nodes: 1, storage: heap }
+                streams: { dr: { from: east.main, to: west.main, starts_complete: true } }
+                load: { kv: { cluster: east, workload: kv, clients: 1, rate: 2/s, until: 2s } }
+                timeline:
+                  - { at: 10s, kill: east.n1, for: 1s }
+                  - { at: 35s, id: lost, kill: east.n1 }
+                  - { at: 38s, failover: { stream: dr, to: 3s } }
+                horizon: 50s
+                compare: { timeline.lost.at: [35s, 49s] }
+                """;
+
+        List<VariantResult> results = ScenarioRuns.text(quiet, 1, folder).variants();
+
+        assertThat(value(results.get(0), "dr.rpo")).isEqualTo(32e9);
+        assertThat(value(results.get(1), "dr.rpo")).isBetween(35e9, 35.1e9);
     }
 
     private static double value(VariantResult result, String name) {

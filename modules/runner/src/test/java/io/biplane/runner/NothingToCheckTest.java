@@ -127,10 +127,9 @@ class NothingToCheckTest {
                           - { at: 8s, failover: dr }
                         horizon: 18s
                         expect:
-                          overall: { dr.lost_writes: 0, dr.rpo: 0s }
+                          overall: { dr.lost_writes: 0 }
                         """, """
                         dr.lost_writes: no write of a load
-                        dr.rpo: no write of a load
                         """),
                 new Row("a step never finishes", ONE + """
                         load: { kv: { workload: kv, clients: 1, rate: 10/s } }

@@ -74,6 +74,32 @@ class RolloutTest {
     }
 
     @Test
+    void when_anEarlierNodeIsKilled_then_theRolloutWaitsForIt() throws Exception {
+        VariantResult result = run(
+                "nodes: 3, settings: { server.shutdown.initial_wait: 1m }",
+                "{ at: 1s, id: roll, rollout: { grace: 1s, probe_delay: 12s, probe_period: 1s } },"
+                        + " { at: 25s, kill: n3, for: 10s }",
+                "55s\nexpect: { overall: { ranges_without_quorum: 0 } }");
+
+        // Without the wait, n1 would go down at 28 s.
+        assertThat(result.verdict()).isEqualTo(RunVerdict.PASSED);
+        assertThat(roll(result).untilNanos().orElseThrow()).isGreaterThan(48_000_000_000L);
+    }
+
+    @Test
+    void when_aReplacedNodeExitsByItself_then_theRolloutRestartsIt() throws Exception {
+        VariantResult result = run(
+                "nodes: 3",
+                "{ at: 1s, id: roll, rollout: { node: n3, grace: 1s, probe_period: 1s, min_ready: 10s } },"
+                        + " { at: 8s, clock_jump: { node: n3, by: 5s } },"
+                        + " { at: 16s, clock_jump: { node: n3, by: -5s } }",
+                "45s");
+
+        assertThat(failures(result)).isEmpty();
+        assertThat(roll(result).untilNanos().orElseThrow()).isGreaterThan(28_000_000_000L);
+    }
+
+    @Test
     void when_rangesStayUnderReplicated_then_theStepFailsWithTheCause() throws Exception {
         String roll =
                 "{ at: 2s, id: roll, rollout: { node: n3, wait_for_replication: true, timeout: 15s } }";

@@ -302,7 +302,7 @@ class LessonsTest extends BrowserTest {
             assertThat(student.answers())
                     .containsExactly(
                             "More than 10 seconds", "None, until someone acts", "Only the tea");
-            assertThat(student.value("Time that they span (RPO)"))
+            assertThat(student.value("Age of the recovery point (RPO)"))
                     .isLessThan(student.value("Largest lag"));
             // The overview counts as the lesson does.
             browser.awaitText(

@@ -142,10 +142,15 @@ public final class StreamWords {
     }
 
     private static String loss(StreamCourse.Completion done) {
-        return done.lostWrites().isEmpty()
-                ? "It lost " + writes(0) + "."
-                : "It lost " + done.lostWrites().size() + " of " + writes(done.writes())
-                        + ", those of the last " + Durations.rounded(done.rpoNanos()) + " (RPO).";
+        return "It lost "
+                + (done.lostWrites().isEmpty()
+                        ? writes(0)
+                        : done.lostWrites().size() + " of " + writes(done.writes()))
+                + "."
+                + (done.rpoNanos() == 0
+                        ? ""
+                        : " The recovery point was " + Durations.rounded(done.rpoNanos())
+                                + " old (RPO).");
     }
 
     private static String waiting(String to, StreamCourse.Outage outage) {

@@ -118,16 +118,15 @@ public final class LagPicture {
         name("writes lost (RPO)", y);
         name("clients wait (RTO)", y + LANE);
         for (StreamCourse.Failover failover : stream.failovers()) {
-            failover.completion().filter(done -> !done.lostWrites().isEmpty()).ifPresent(done -> {
-                long untilNanos =
-                        done.lostWrites().get(done.lostWrites().size() - 1).acknowledgedAtNanos();
-                measure(
-                        untilNanos - done.rpoNanos(),
-                        untilNanos,
-                        y,
-                        LOST,
-                        done.lostWrites().size() + " in " + Durations.rounded(done.rpoNanos()));
-            });
+            failover.completion()
+                    .filter(done -> done.rpoNanos() > 0)
+                    .ifPresent(done -> measure(
+                            Math.max(0, failover.timeNanos()),
+                            Math.max(0, failover.timeNanos() + done.rpoNanos()),
+                            y,
+                            LOST,
+                            done.lostWrites().size() + " in "
+                                    + Durations.rounded(done.rpoNanos())));
             failover.outage()
                     .ifPresent(outage -> measure(
                             outage.fromNanos(),

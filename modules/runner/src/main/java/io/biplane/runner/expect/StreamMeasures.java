@@ -75,7 +75,8 @@ public record StreamMeasures(List<StreamCourse> courses, List<RestoreCourse> res
                 outages(metric, window).allMatch(StreamCourse.Outage::isOver)
                         ? unfinished
                         : Optional.of("the new primary had not answered by the end of the load");
-            case RPO, LOST_WRITES ->
+            case RPO -> unfinished;
+            case LOST_WRITES ->
                 unfinished.or(() -> Optional.of(
                                 "no write of a load was acknowledged, and those of steps do not count")
                         .filter(_ -> all.stream()

@@ -96,6 +96,9 @@ public final class Rehearsal {
                         .forEach(text -> new Statements(cluster).must("system", text));
             }
         }
+        if (scenario.mayMoveClients()) {
+            clusters.all().forEach(watch::watchFailures);
+        }
         if (!scenario.streams().isEmpty()) {
             simulation.trace().onStateChange(this::onChange);
         }

@@ -14,7 +14,7 @@ public enum StreamMetric {
             "largest replication lag, from the end of the initial scan until a failover stops the stream. It keeps growing after the stream is canceled or fails"),
     RPO(
             Metric.Unit.DURATION,
-            "time that the lost writes span, from when the first was sent until the last was acknowledged; the largest of all failovers"),
+            "time from the recovery point until the old primary failed, or else until the failover; 0 if that was planned. The largest of all failovers"),
     RTO(
             Metric.Unit.DURATION,
             "time from the clients' last answer by the old primary to their first by the new one; the largest of all loads and failovers"),

@@ -11,7 +11,8 @@ public sealed interface RangeRef {
      * its meaning.
      *
      * @param virtualCluster name
-     * @param table name of a table, or of the load whose table it is
+     * @param table name of a table, or of the load whose table it is. A table's database, its
+     *     schema or both may come first: {@code shop.orders}
      * @param isNumbered false for the first range that has rows, until its number is known. It
      *     stays false if the table may be split: the range is then found when it is needed
      */
@@ -20,6 +21,11 @@ public sealed interface RangeRef {
         /** One with its number. */
         public OfTable(String virtualCluster, String table, int index) {
             this(virtualCluster, table, index, true);
+        }
+
+        /** Without its database and schema. */
+        public String bareName() {
+            return table.substring(table.lastIndexOf('.') + 1);
         }
 
         @Override

@@ -94,7 +94,7 @@ lesson:
         - { label: Orders in west, value: result(orders), expect: tea }
         - { label: Coffee orders in west, value: result(coffee), expect: 0 }
         - { label: Other confirmed writes that were lost, value: standby.lost_writes, expect: at least 1 }
-        - { label: Time that they span (RPO), value: standby.rpo, expect: at least 1s }
+        - { label: Age of the recovery point (RPO), value: standby.rpo, expect: at least 1s }
         - { label: Time without service (RTO), value: standby.rto }
       conclude: >
         The shop is open again, as it was at the replicated time. That state is consistent, with no half transactions. But everything that east

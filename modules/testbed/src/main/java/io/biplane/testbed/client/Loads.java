@@ -495,6 +495,14 @@ public final class Loads {
         return recent;
     }
 
+    /** How many operations of all loads used a range in the last {@code nanos}, by its full id. */
+    public long uses(String range, long nanos) {
+        long sinceNanos = simulation.nowNanos() - zeroNanos - nanos;
+        return samples().stream()
+                .mapToLong(load -> load.uses(range, sinceNanos))
+                .sum();
+    }
+
     /** What clients asked and were told. */
     public History history() {
         return history;

@@ -1,11 +1,14 @@
 package io.biplane.testbed.client;
 
+import io.biplane.kernel.network.Network;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.parse.Secrets;
 import io.biplane.sql.session.Row;
 import io.biplane.sql.session.StatementResult;
 import io.biplane.sqlserver.transaction.KvPort;
+import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.SimCluster;
+import io.biplane.testbed.cluster.SimClusters;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +18,13 @@ import java.util.TreeMap;
 
 /** Runs an administrator's statements one by one to their end, driving the simulation. */
 public final class Statements {
-    /** Virtual time a statement may take before it is sent again. */
+    /** One-way trips for a range: its lookup, a redirection, a lease, and the request itself. */
+    private static final int TRIPS_PER_RANGE = 8;
+
+    /** For the work on a range. Our choice. */
+    private static final long RANGE_NANOS = 10_000_000L;
+
+    /** The least virtual time a statement may take before it is sent again. */
     private static final long PATIENCE_NANOS = 10_000_000_000L;
     /** Times a statement is tried. */
     private static final int TRIES = 6;
@@ -28,6 +37,25 @@ public final class Statements {
 
     public Statements(SimCluster cluster) {
         this.cluster = cluster;
+    }
+
+    /**
+     * How long to wait for a statement. A scan may visit every range in turn, so the time grows
+     * with their number and distance, unless a range has no quorum and waiting cannot help.
+     */
+    public static long patienceNanos(SimCluster cluster) {
+        Network network = cluster.simulation().network();
+        long farthestNanos = cluster.nodes().stream()
+                .flatMapToLong(from -> cluster.nodes().stream()
+                        .filter(to -> to != from)
+                        .mapToLong(to ->
+                                network.link(from.name(), to.name()).latency().meanNanos()))
+                .reduce(0, Math::max);
+        long scanNanos = cluster.ranges().size() * (TRIPS_PER_RANGE * farthestNanos + RANGE_NANOS);
+        return scanNanos > PATIENCE_NANOS
+                        && Availability.withoutQuorum(SimClusters.of(cluster)).isEmpty()
+                ? scanNanos
+                : PATIENCE_NANOS;
     }
 
     /**
@@ -88,7 +116,7 @@ public final class Statements {
         for (int i = 0; i < TRIES; i++) {
             Answer answer = new Answer();
             cluster.runSql(virtualCluster, sql, answer::set);
-            long deadline = cluster.simulation().nowNanos() + PATIENCE_NANOS;
+            long deadline = cluster.simulation().nowNanos() + patienceNanos(cluster);
             while (!answer.isSet() && cluster.simulation().nowNanos() < deadline) {
                 cluster.simulation().runFor(1_000_000L);
             }

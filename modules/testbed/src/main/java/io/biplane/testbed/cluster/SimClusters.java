@@ -259,7 +259,8 @@ public final class SimClusters {
     }
 
     /**
-     * How many ranges a table has now; 0 if there is no such table.
+     * How many ranges a table has now; 0 if there is no such table, and the most if there are
+     * several.
      *
      * @param virtualCluster {@code main}, or {@code east.main} where there are several clusters
      */
@@ -267,12 +268,9 @@ public final class SimClusters {
         String name = virtualCluster.substring(virtualCluster.indexOf('.') + 1);
         return all().stream()
                 .filter(cluster -> cluster.fullName(name).equals(virtualCluster))
-                .flatMap(cluster -> cluster
-                        .storedTables()
-                        .named(name, table)
-                        .map(found -> cluster.ranges(found.span()).size())
-                        .stream())
-                .findFirst()
+                .flatMap(cluster -> cluster.storedTables().allNamed(name, table).stream()
+                        .map(found -> cluster.ranges(found.span()).size()))
+                .max(Integer::compare)
                 .orElse(0);
     }
 }

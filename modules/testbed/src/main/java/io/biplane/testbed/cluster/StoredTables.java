@@ -10,7 +10,6 @@ import io.biplane.settings.zone.SpanConfig;
 import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.catalog.CatalogKeys;
 import io.biplane.sql.catalog.CatalogSnapshot;
-import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.DescriptorCodec;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.exec.ScanPage;
@@ -46,7 +45,16 @@ public final class StoredTables {
      *
      * @param virtualCluster {@code system} for all tables of a cluster that is not virtualized
      */
-    public record Table(String virtualCluster, QualifiedName name, ObjectType type, Span span) {}
+    public record Table(String virtualCluster, QualifiedName name, ObjectType type, Span span) {
+        /** Its name alone, and after its database, its schema, and both. */
+        public List<String> names() {
+            return List.of(
+                    name.table(),
+                    name.database() + "." + name.table(),
+                    name.schema() + "." + name.table(),
+                    name.database() + "." + name.schema() + "." + name.table());
+        }
+    }
 
     private final SimCluster cluster;
 
@@ -54,15 +62,22 @@ public final class StoredTables {
         this.cluster = cluster;
     }
 
-    /** The table of that name in {@code defaultdb}, or else the oldest one in another database. */
+    /** The table that a name means; empty if there is none, or several. */
     public Optional<Table> named(String virtualCluster, String name) {
+        List<Table> all = allNamed(virtualCluster, name);
+        return all.size() == 1 ? Optional.of(all.getFirst()) : Optional.empty();
+    }
+
+    /**
+     * The tables of a virtual cluster that a name may mean, oldest first; see {@link Table#names}.
+     */
+    public List<Table> allNamed(String virtualCluster, String name) {
         String owner = cluster.config().virtualized() ? virtualCluster : TenantRecord.SYSTEM.name();
         return tenants()
                 .filter(tenant -> tenant.name().equals(owner))
                 .flatMap(this::tablesOf)
-                .filter(table -> table.name().table().equals(name))
-                .min(Comparator.comparing(table ->
-                        !table.name().database().equals(DatabaseDescriptor.DEFAULT.name())));
+                .filter(table -> table.names().contains(name))
+                .toList();
     }
 
     /** The id of a virtual cluster; that of {@code system} in a cluster that is not virtualized. */

@@ -594,6 +594,17 @@ public final class Samples {
         return ok;
     }
 
+    /** How many operations that ended at an instant or later used a range, by its full id. */
+    public long uses(String range, long sinceNanos) {
+        long uses = 0;
+        for (int i = count - 1; i >= 0 && doneAtNanos[i] >= sinceNanos; i--) {
+            uses += ranges[i].served().contains(range) || ranges[i].waitedOn().equals(range)
+                    ? 1
+                    : 0;
+        }
+        return uses;
+    }
+
     /** When the last operation of a kind ended ok; {@code Long.MIN_VALUE} if none did. */
     public long lastAcknowledgedNanos(String operation) {
         IntPredicate wanted = wanted(operation);

@@ -65,7 +65,7 @@ public enum Metric {
     RANGES(Scope.NODE, Type.GAUGE, "Ranges; each is counted by one node"),
     RANGES_UNAVAILABLE(Scope.NODE, Type.GAUGE, "Ranges with fewer live voters than a quorum"),
     RANGES_UNDERREPLICATED(
-            Scope.NODE, Type.GAUGE, "Ranges with a voter or non-voter that is not live"),
+            Scope.NODE, Type.GAUGE, "Ranges with fewer live replicas than their target"),
     REPLICAS(Scope.NODE, Type.GAUGE, "Replicas on this node"),
     REPLICAS_LEADERS(Scope.NODE, Type.GAUGE, "Raft leaders on this node"),
     REPLICAS_LEASEHOLDERS(Scope.NODE, Type.GAUGE, "Leaseholders on this node"),

@@ -3,6 +3,11 @@ package io.biplane.testbed.metrics;
 import io.biplane.base.id.NodeId;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.api.ReplicaDescriptor;
+import io.biplane.kvserver.allocator.Allocator;
+import io.biplane.kvserver.change.NodeState;
+import io.biplane.kvserver.spanconfig.SpanConfigs;
+import io.biplane.settings.zone.SpanConfig;
+import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.NodeStatus;
 import io.biplane.testbed.cluster.SimCluster;
 
@@ -21,7 +26,16 @@ public final class RangeCensus {
     private final Set<NodeId> running = new TreeSet<>();
     private final TreeMap<String, List<RangeDescriptor>> byHost = new TreeMap<>();
 
+    private final SpanConfigs configs;
+
+    /** The members that are not being decommissioned, live or not. */
+    private final int staying;
+
     RangeCensus(SimCluster cluster, List<NodeStatus> nodes) {
+        this.configs = cluster.spanConfigs();
+        this.staying = (int) Availability.members(cluster).stream()
+                .filter(node -> Availability.shown(cluster, node) != NodeState.DECOMMISSIONING)
+                .count();
         this.cluster = cluster;
         for (NodeStatus node : nodes) {
             Optional<NodeId> id = cluster.node(node.name()).id();
@@ -68,9 +82,24 @@ public final class RangeCensus {
         return 2 * voters(range).filter(live::contains).count() <= voters(range).count();
     }
 
+    /** Whether it has fewer live voters, or fewer live replicas, than its target. */
     boolean isUnderreplicated(RangeDescriptor range) {
-        return range.replicas().stream()
-                .anyMatch(replica -> (replica.isVoter() || replica.isNonVoter())
-                        && !live.contains(replica.node()));
+        SpanConfig config = configs.of(range);
+        List<NodeId> replicas = range.replicas().stream()
+                .filter(replica -> replica.isVoter() || replica.isNonVoter())
+                .map(ReplicaDescriptor::node)
+                .toList();
+        int voters = target(config.voters(), Allocator.neededVoters(config.voters(), staying), (int)
+                voters(range).count());
+        int all = config.nonVoters() == 0
+                ? voters
+                : target(config.voters() + config.nonVoters(), staying, replicas.size());
+        return voters(range).filter(live::contains).count() < voters
+                || replicas.stream().filter(live::contains).count() < all;
+    }
+
+    /** What the zone wants, as far as the nodes allow it or the range already has it. */
+    private static int target(int wanted, int possible, int present) {
+        return Math.min(wanted, Math.max(possible, present));
     }
 }

@@ -51,6 +51,9 @@ public final class Leg {
     /** Whether a step moves the source's clients once the failover is complete. */
     private boolean movesClients;
 
+    /** Whether a step holds the source's clients, and fails over to a time after their writes. */
+    private boolean isPlanned;
+
     /** Empty until a step has sent the clients to the standby. */
     private Optional<Switch> clientSwitch = Optional.empty();
 
@@ -114,8 +117,13 @@ public final class Leg {
     }
 
     /** Notes that the source's clients will follow the failover. */
-    public void onClientsFollow() {
+    public void onClientsFollow(boolean wereHeld) {
         movesClients = true;
+        isPlanned |= wereHeld;
+    }
+
+    boolean isPlanned() {
+        return isPlanned;
     }
 
     /**

@@ -9,6 +9,7 @@ import io.biplane.testbed.replication.ClientLedger.Ended;
 import io.biplane.testbed.result.RestoreCourse;
 import io.biplane.testbed.result.StreamCourse.Completion;
 import io.biplane.testbed.result.StreamCourse.Failover;
+import io.biplane.testbed.result.StreamCourse.LostWrite;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -37,11 +38,14 @@ public final class RestoreAudit {
         private final String to;
         private final List<String> loads;
         private final long beganAtNanos;
+        private final long downNanos;
 
         /** Empty unless it has succeeded. */
         private Optional<End> end = Optional.empty();
 
-        private Restore(String step, String to, List<String> loads, long beganAtNanos) {
+        private Restore(
+                String step, String to, List<String> loads, long beganAtNanos, long downNanos) {
+            this.downNanos = downNanos;
             this.step = step;
             this.to = to;
             this.loads = loads;
@@ -80,9 +84,11 @@ public final class RestoreAudit {
 
     /**
      * Notes that a step begins to restore into a virtual cluster, for the clients of some loads.
+     *
+     * @param downNanos for how long the cluster of those loads has been down
      */
-    public Restore begin(String step, String to, List<String> loads, long atNanos) {
-        Restore restore = new Restore(step, to, loads, atNanos);
+    public Restore begin(String step, String to, List<String> loads, long atNanos, long downNanos) {
+        Restore restore = new Restore(step, to, loads, atNanos, downNanos);
         restores.add(restore);
         return restore;
     }
@@ -106,19 +112,25 @@ public final class RestoreAudit {
         List<Ended> writes = operations.stream()
                 .filter(one -> one.committedAt().isPresent() && !restore.hasAnswered(one))
                 .toList();
+        long timeNanos = restore.end
+                .map(end -> end.backupTime().wallNanos() - zeroWallNanos)
+                .orElse(0L);
         return new Failover(
                 restore.beganAtNanos,
-                restore.end
-                        .map(end -> end.backupTime().wallNanos() - zeroWallNanos)
-                        .orElse(0L),
-                restore.end.map(end -> new Completion(
-                        end.atNanos(),
-                        writes.size(),
-                        writes.stream()
-                                .filter(write ->
-                                        write.committedAt().orElseThrow().isAfter(end.backupTime()))
-                                .map(Ended::asLost)
-                                .toList())),
+                timeNanos,
+                restore.end.map(end -> {
+                    List<LostWrite> lost = writes.stream()
+                            .filter(write ->
+                                    write.committedAt().orElseThrow().isAfter(end.backupTime()))
+                            .map(Ended::asLost)
+                            .toList();
+                    return new Completion(
+                            end.atNanos(),
+                            writes.size(),
+                            lost,
+                            waits.rpoNanos(
+                                    timeNanos, restore.beganAtNanos, restore.downNanos, lost));
+                }),
                 waits.longestOutage(restore.loads),
                 restore.end.map(end ->
                         waits.handover(restore.beganAtNanos, end.atNanos(), Long.MAX_VALUE)));

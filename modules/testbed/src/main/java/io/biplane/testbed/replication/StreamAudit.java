@@ -211,7 +211,8 @@ public final class StreamAudit {
                 leg.completedAtNanos().stream()
                         .map(this::sinceZero)
                         .filter(atNanos -> atNanos <= endNanos)
-                        .mapToObj(atNanos -> completion(comparison, atNanos))
+                        .mapToObj(atNanos ->
+                                completion(leg, comparison, waits, requestedAtNanos, atNanos))
                         .findFirst(),
                 waits.longestOutage(waiting),
                 leg.clientSwitch()
@@ -221,10 +222,24 @@ public final class StreamAudit {
                                 reversedAtNanos)));
     }
 
-    private StreamCourse.Completion completion(LegComparison comparison, long atNanos) {
+    private StreamCourse.Completion completion(
+            Leg leg,
+            LegComparison comparison,
+            ClientWaits waits,
+            long requestedAtNanos,
+            long atNanos) {
+        List<StreamCourse.LostWrite> lost =
+                comparison.lostWrites(operations).stream().map(Ended::asLost).toList();
         return new StreamCourse.Completion(
                 atNanos,
                 comparison.writes(operations).size(),
-                comparison.lostWrites(operations).stream().map(Ended::asLost).toList());
+                lost,
+                leg.isPlanned() && lost.isEmpty()
+                        ? 0
+                        : waits.rpoNanos(
+                                sinceZero(leg.failoverTime()),
+                                requestedAtNanos,
+                                watch.downNanos(leg.from(), zero.atNanos() + requestedAtNanos),
+                                lost));
     }
 }

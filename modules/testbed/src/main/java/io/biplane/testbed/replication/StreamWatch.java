@@ -39,6 +39,9 @@ public final class StreamWatch {
     /** By cluster; only of those that a stream touches. */
     private final Map<String, CommittedVersions> committed = new TreeMap<>();
 
+    /** By cluster; only of those that clients may leave. */
+    private final Map<String, ClusterFailures> failures = new TreeMap<>();
+
     private final Map<String, Watched> streams = new LinkedHashMap<>();
     private final List<Runnable> listeners = new ArrayList<>();
 
@@ -61,11 +64,25 @@ public final class StreamWatch {
         }
         streams.put(stream, new Watched(from, to, new ArrayList<>()));
         for (SimCluster cluster : List.of(clusters.of(from), clusters.of(to))) {
+            watchFailures(cluster);
             committed.computeIfAbsent(cluster.name(), name -> {
                 cluster.invariants().onCommit(batch -> onCommit(cluster, batch));
                 return new CommittedVersions(cluster.storedTables().versions(Keyspace.ALL));
             });
         }
+    }
+
+    /** Records from now on when a cluster fails, for the RPO. */
+    public void watchFailures(SimCluster cluster) {
+        failures.computeIfAbsent(cluster.name(), _ -> new ClusterFailures(cluster));
+    }
+
+    /**
+     * For how long the cluster of a virtual cluster had been down at an instant; 0 if it was up.
+     */
+    public long downNanos(String virtualCluster, long atNanos) {
+        ClusterFailures known = failures.get(clusters.of(virtualCluster).name());
+        return known == null ? 0 : known.downNanos(atNanos);
     }
 
     /** Notes versions that were put into a cluster's stores as if it had always had them. */

@@ -139,22 +139,12 @@ public record StreamCourse(String name, List<Leg> legs) {
      *
      * @param writes how many the old primary acknowledged
      * @param lostWrites those of them that the standby lacks
+     * @param rpoNanos from the recovery point until the old primary failed, or else until the
+     *     failover; 0 for a planned one
      */
-    public record Completion(long atNanos, long writes, List<LostWrite> lostWrites) {
+    public record Completion(long atNanos, long writes, List<LostWrite> lostWrites, long rpoNanos) {
         public Completion {
             lostWrites = List.copyOf(lostWrites);
-        }
-
-        /** From when the first lost write was sent until the last was acknowledged. */
-        public long rpoNanos() {
-            return lostWrites.stream()
-                            .mapToLong(LostWrite::acknowledgedAtNanos)
-                            .max()
-                            .orElse(0)
-                    - lostWrites.stream()
-                            .mapToLong(LostWrite::sentAtNanos)
-                            .min()
-                            .orElse(0);
         }
     }
 

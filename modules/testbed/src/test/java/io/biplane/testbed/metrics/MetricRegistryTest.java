@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.sql.session.StatementResult;
+import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.ClusterConfig;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
@@ -166,6 +168,34 @@ class MetricRegistryTest {
                 .as(sql)
                 .singleElement()
                 .matches(result -> result.error().isEmpty());
+    }
+
+    @Test
+    void when_aZoneWantsMoreReplicas_then_aRangeWithOnlyLiveOnesIsUnderReplicated() {
+        try (Simulation other = simulation()) {
+            SimCluster four = SimCluster.create(
+                    other,
+                    ClusterConfig.of(4, new ClusterVersion(25, 4))
+                            .with(VirtualClusterConfig.of("one", 1)));
+            boot(four);
+            Statements statements = new Statements(four);
+            statements.must("one", "CREATE TABLE t (k INT8 PRIMARY KEY)");
+            RangeDescriptor range = four.tableRanges("one", 0).getFirst();
+            four.nodes().stream()
+                    .filter(node -> !range.isOn(node.id().orElseThrow()))
+                    .forEach(SimNode::kill);
+            other.runFor(12 * SECOND);
+            assertThat(RangeCensus.underreplicated(four))
+                    .extracting(RangeDescriptor::id)
+                    .doesNotContain(range.id());
+
+            statements.must("one", "ALTER TABLE t CONFIGURE ZONE USING num_replicas = 4");
+            other.runFor(5 * SECOND);
+
+            assertThat(RangeCensus.underreplicated(four))
+                    .extracting(RangeDescriptor::id)
+                    .contains(range.id());
+        }
     }
 
     /** The first leaves no node live; the second has a live node where a replica was. */

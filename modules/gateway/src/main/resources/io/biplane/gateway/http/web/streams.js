@@ -25,7 +25,7 @@ const Lag = ({ stream }) => stream && stream.lag !== null && html`<span>lag <b>$
 
 const Outcome = ({ outcome: { at, writes, lost_writes, rpo, rto, unanswered } }) => html`<p class="outcome">
   <span>Failover at ${number(at)} s: ${writes === 0 ? 'no load wrote before it, so no lost writes were counted.' : html`
-    <b class=${lost_writes > 0 ? 'error' : null}>${count(lost_writes, 'confirmed write')} lost</b>${lost_writes > 0 && ` (RPO ${number(rpo)} s)`}.`}
+    <b class=${lost_writes > 0 ? 'error' : null}>${count(lost_writes, 'confirmed write')} lost</b>${rpo > 0 && ` (RPO ${number(rpo)} s)`}.`}
   ${rto !== null && ` Clients waited ${number(rto)} s (RTO).`}${unanswered && ' No operation has succeeded there yet.'}</span></p>`;
 
 function Pair({ pair: { name, from, to, stage, switching, outcome, offers }, stream, clusters }) {

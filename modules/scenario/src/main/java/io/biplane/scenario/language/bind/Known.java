@@ -322,7 +322,7 @@ record Known(
             clusters.find(byId.toString(), any -> true, position);
             return byId;
         }
-        RangeRef.OfTable table = (RangeRef.OfTable) written;
+        RangeRef.OfTable table = withDatabase((RangeRef.OfTable) written);
         Matcher number = RANGE_NUMBER.matcher(table.table());
         boolean namesCluster = clusters.names().stream()
                 .anyMatch(one -> one.cluster().equals(table.virtualCluster()));
@@ -348,6 +348,24 @@ record Known(
             return found;
         }
         return checkTable(found, table.isNumbered(), position);
+    }
+
+    /**
+     * {@code main.shop.orders} is parsed like {@code east.main.orders}. In a file with one cluster,
+     * its second part is a database if its first is a virtual cluster.
+     */
+    private RangeRef.OfTable withDatabase(RangeRef.OfTable table) {
+        String first = prefix(table.virtualCluster());
+        if (first.isEmpty() || clusters.names().size() != 1) {
+            return table;
+        }
+        String second = table.virtualCluster().substring(first.length() + 1);
+        ClusterNames only = clusters.names().getFirst();
+        List<String> known = only.virtualClusters().orElse(List.of());
+        return known.contains(first) && !(only.cluster().equals(first) && known.contains(second))
+                ? new RangeRef.OfTable(
+                        first, second + "." + table.table(), table.index(), table.isNumbered())
+                : table;
     }
 
     /** What {@code system.tables} and {@code main.system} mean, unless a load has that name. */
@@ -441,11 +459,14 @@ record Known(
                 && loads.stream()
                         .anyMatch(load -> load.workload() instanceof WorkloadSpec.Own
                                 && load.virtualCluster().equals(table.virtualCluster()));
-        return mayBeOwn ? Integer.MAX_VALUE : rangeCounts.of(table.virtualCluster(), table.table());
+        return mayBeOwn
+                ? Integer.MAX_VALUE
+                : rangeCounts.of(table.virtualCluster(), table.bareName());
     }
 
     /** A whole table. */
-    RangeRef.OfTable wholeTable(RangeRef.OfTable written, SourcePosition position) {
+    RangeRef.OfTable wholeTable(RangeRef.OfTable parsed, SourcePosition position) {
+        RangeRef.OfTable written = withDatabase(parsed);
         RangeRef.OfTable table = new RangeRef.OfTable(
                 virtualCluster(written.virtualCluster(), position), written.table(), 1);
         checkTable(table, false, position);
@@ -519,7 +540,7 @@ record Known(
         if (workload instanceof WorkloadSpec.Records records && records.schemaChangePercent() > 0) {
             return replaced(table, isNumbered ? table.index() : ranges, ranges, position);
         }
-        if (!isNumbered && highest > ranges) {
+        if (!isNumbered && (highest > ranges || workload.isOwn())) {
             return new RangeRef.OfTable(table.virtualCluster(), table.table(), 1, false);
         }
         if (workload.isOwn()

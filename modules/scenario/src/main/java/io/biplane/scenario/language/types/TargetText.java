@@ -22,8 +22,11 @@ public final class TargetText {
     /** A load's name, or a name that SQL takes without quotes. It has one group, like a name. */
     private static final String TABLE_NAME = "[a-z]([a-z0-9_-]*[a-z0-9_])?";
 
+    /** The same after its database, its schema, or both. */
+    private static final String TABLE_PATH = "(?:[a-z][a-z0-9_-]*\\.){0,2}" + TABLE_NAME;
+
     static final String RANGE_PATTERN = Names.IN_CLUSTER + "system\\.(meta|liveness)|"
-            + Names.IN_CLUSTER + Names.NAME + "\\." + TABLE_NAME + "(/" + NUMBER + ")?|r" + NUMBER;
+            + Names.IN_CLUSTER + Names.NAME + "\\." + TABLE_PATH + "(/" + NUMBER + ")?|r" + NUMBER;
 
     private static final Map<String, Target.RangeRole> RANGE_ROLES =
             Names.wordsOf(Target.RangeRole.values());
@@ -43,7 +46,7 @@ public final class TargetText {
 
     private static final Pattern CALL = Pattern.compile("([a-z_]+)\\((.*)\\)");
     private static final Pattern TABLE_RANGE = Pattern.compile(
-            "(" + Names.IN_CLUSTER + Names.NAME + ")\\.(" + TABLE_NAME + ")(?:/([1-9][0-9]*))?");
+            "(" + Names.IN_CLUSTER + Names.NAME + ")\\.(" + TABLE_PATH + ")(?:/([1-9][0-9]*))?");
     private static final Pattern CLIENT = Pattern.compile("(" + Names.NAME + ")-(" + NUMBER + ")");
 
     /** A range. */
@@ -54,7 +57,7 @@ public final class TargetText {
             RANGE_PATTERN,
             (text, position) -> range(text));
 
-    static final String TABLE_PATTERN = Names.IN_CLUSTER + Names.NAME + "\\." + TABLE_NAME;
+    static final String TABLE_PATTERN = Names.IN_CLUSTER + Names.NAME + "\\." + TABLE_PATH;
 
     /** A whole table. */
     public static final ScalarType<RangeRef.OfTable> TABLE = ScalarType.text(
@@ -64,9 +67,7 @@ public final class TargetText {
                             "'" + text + "' is no table",
                             "<virtual cluster>.<table> as in main.kv");
                 }
-                int dot = text.lastIndexOf('.');
-                return new RangeRef.OfTable(
-                        text.substring(0, dot), text.substring(dot + 1), 1, false);
+                return table(text);
             });
 
     private static final String PINNED_PATTERN =
@@ -136,6 +137,10 @@ public final class TargetText {
                             ? RangeRef.SystemRange.META
                             : RangeRef.SystemRange.LIVENESS);
         }
+        return table(text);
+    }
+
+    private static RangeRef.OfTable table(String text) throws BadValue {
         Matcher matcher = TABLE_RANGE.matcher(text);
         if (!matcher.matches()) {
             throw BadValue.shape("'" + text + "' is no range");
