@@ -1,5 +1,7 @@
 package io.biplane.cli;
 
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Execution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.invariant.InvariantViolation;
@@ -21,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** {@code biplane shrink}, from the command line to the file that is left. */
+@Execution(ExecutionMode.CONCURRENT)
 class ShrinkTest {
     /** Only the third fault makes clients wait for so long. */
     private static final String FAULTS = """

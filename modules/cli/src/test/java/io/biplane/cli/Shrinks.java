@@ -1,5 +1,6 @@
 package io.biplane.cli;
 
+import java.util.concurrent.ConcurrentSkipListMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.scenario.language.Overrides;
@@ -20,7 +21,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,10 +30,11 @@ import java.util.Optional;
  * process at its end. Starting a JVM costs more than most shrinks.
  */
 final class Shrinks implements AfterAllCallback {
-    private static final Shrinking.Means MEANS = new Shrinking.Means(Long.MAX_VALUE, 2);
+    /** With a second job, candidates are tried ahead and then discarded; the result is the same. */
+    private static final Shrinking.Means MEANS = new Shrinking.Means(Long.MAX_VALUE, 1);
 
     /** The text of each result, and the line that its run has to print. */
-    private final Map<String, String> marks = new LinkedHashMap<>();
+    private final Map<String, String> marks = new ConcurrentSkipListMap<>();
 
     /** Returns what was printed on standard output. */
     String shrink(Path file, long seed, Path out) throws Exception {
