@@ -5,6 +5,7 @@ import io.biplane.bench.cluster.ClusterBench;
 import io.biplane.bench.cluster.FailoverBench;
 import io.biplane.bench.cluster.SeedsBench;
 import io.biplane.bench.determinism.Sweep;
+import io.biplane.bench.features.FeaturesBench;
 import io.biplane.bench.figure.Figure;
 import io.biplane.bench.figure.Figures;
 import io.biplane.bench.kernel.KernelBench;
@@ -99,6 +100,7 @@ public final class Bench {
                 "seeds",
                 figures -> delivered(KILL).ifPresent(file -> SeedsBench.run(figures, file)));
         parts.put("failover", FailoverBench::run);
+        parts.put("features", FeaturesBench::run);
         parts.put("tests", TestsBench::run);
         parts.put("wire", WireBench::run);
         parts.put("sql", SqlBench::run);

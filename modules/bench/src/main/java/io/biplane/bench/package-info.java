@@ -2,7 +2,7 @@
  * One command for all benchmarks.
  *
  * <p>Entry type: {@code Bench}, which {@code biplane bench} starts. Parts: kernel, raft, cluster,
- * sql, storage, checker; each is a package below with its own entry type, which adds
+ * features, sql, storage, checker; each is a package below with its own entry type, which adds
  * {@code Figure}s. Part {@code determinism} is no figure: it stands alone and runs only when named.
  *
  * <p>Invariants: figures are never tests, nothing in the build waits for them; a figure that has a

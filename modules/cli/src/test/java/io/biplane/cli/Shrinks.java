@@ -1,6 +1,5 @@
 package io.biplane.cli;
 
-import java.util.concurrent.ConcurrentSkipListMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.scenario.language.Overrides;
@@ -24,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * Shrinks files as {@code biplane shrink} does, but confirms all results of a test class in one new
