@@ -279,7 +279,9 @@ final class ExprBinder {
         Coercion.Places places = new Coercion.Places(
                 binary.position(), Positions.start(binary.left()), Positions.start(binary.right()));
         if (isEmptyArray(binary.left()) || isEmptyArray(binary.right())) {
-            List<Scalar> sides = bind(List.of(binary.left(), binary.right()));
+            // The path into a JSONB is an array too, which the literal '{}' becomes.
+            boolean isPath = isEmptyArray(binary.right()) && binary.operator().symbol().startsWith("#>");
+            List<Scalar> sides = bind(List.of(binary.left(), isPath ? new Expr.StringLiteral("{}", places.right()) : binary.right()));
             return coercion.operator(binary.operator(), sides.getFirst(), sides.getLast(), places);
         }
         return coercion.operator(

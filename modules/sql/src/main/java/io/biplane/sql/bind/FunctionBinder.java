@@ -296,15 +296,7 @@ final class FunctionBinder {
             throw undefined(call, List.of());
         }
         String name = call.name().toUpperCase(Locale.ROOT);
-        // ARRAY[] takes its type from the first argument, as '{}' does.
-        List<Expr> arguments = new ArrayList<>(call.arguments());
-        arguments
-                .subList(1, arguments.size())
-                .replaceAll(one -> one instanceof Expr.ArrayLiteral array
-                                && array.elements().isEmpty()
-                        ? new Expr.StringLiteral("{}", one.position())
-                        : one);
-        return coercion.sameType(exprs.bind(arguments), name, Positions.starts(call.arguments()));
+        return coercion.sameType(exprs.bind(call.arguments()), name, Positions.starts(call.arguments()));
     }
 
     private Scalar extreme(Expr.FunctionCall call, int sign) {
@@ -326,13 +318,17 @@ final class FunctionBinder {
         int at = call.position();
         Scalar array = new ArrayForms(coercion).settled(arguments.get(0), arguments.get(1), at);
         Kind kind = array.type().kind().element().orElseThrow(() -> undefined(call, arguments));
-        Scalar element = coercion.implicit(arguments.get(1), SqlType.of(kind.general()), at)
-                .map(general -> coercion.cast(general, SqlType.of(kind), at, at))
+        Scalar element = narrowed(arguments.get(1), SqlType.of(kind), at)
                 .orElseThrow(() -> undefined(call, arguments));
         return new Scalar.Call(
                 ArrayFunctions.find(call.name(), List.of(array.type(), element.type()))
                         .orElseThrow(),
                 List.of(array, element));
+    }
+
+    /** An INT8 serves as an element of an INT4[], if it fits. */
+    private Optional<Scalar> narrowed(Scalar value, SqlType type, int at) {
+        return coercion.implicit(value, SqlType.of(type.kind().general()), at).map(general -> coercion.cast(general, type, at, at));
     }
 
     /** What the arguments have to be beside the array itself. */
@@ -356,7 +352,7 @@ final class FunctionBinder {
             coerced.add(
                     i == 0
                             ? argument
-                            : coercion.implicit(argument, wanted, position)
+                            : coercion.implicit(argument, wanted, position).or(() -> narrowed(argument, wanted, position))
                                     .orElseThrow(() -> undefined(call, arguments)));
         }
         Function function = ArrayFunctions.find(

@@ -90,6 +90,7 @@ public enum Unsupported {
             "Use YYYY, MM, DD, HH24, MI, SS and MS, and put other letters in double quotes."),
     COLLATION("the collation %s", "Leave it out: text sorts by code point."),
     FULL_TEXT("full-text search", "Use LIKE or a regular expression."),
+    SPATIAL("spatial data", "Store the coordinates in FLOAT columns."),
     JSON_PATH("a JSON path query", "Use the operators ->, #> and @>, or jsonb_extract_path."),
     INDEX_HINT("the index hint %s", "Name an index, as in t@index, or leave the hint out."),
     VARIABLE("the setting %s", "Leave the variable at its default."),

@@ -230,7 +230,7 @@ final class AstBuilder {
         for (BiplaneSqlParser.NameContext name : context.name()) {
             String word = Names.name(name).text();
             if (word.matches(
-                    "opt|vec|types|env|memo|redact|debug|plan|json|gist|shape|ddl|catalog|viz")) {
+                    "opt|vec|types|env|memo|redact|debug|plan|json|gist|shape|ddl|catalog|viz|fingerprint")) {
                 throw Unsupported.CLAUSE
                         .at(Names.position(name), word.toUpperCase(Locale.ROOT))
                         .toException();

@@ -50,17 +50,23 @@ final class RefusedClauses implements ParseTreeListener {
         };
     }
 
+    private static @Nullable Unsupported ofFunction(String name) {
+        return switch (name) {
+            case "rehome_row" -> Unsupported.REHOMING;
+            case String _ when FULL_TEXT.contains(name) -> Unsupported.FULL_TEXT;
+            case String _ when name.startsWith("jsonb_path_") -> Unsupported.JSON_PATH;
+            case String _ when name.startsWith("st_") || name.startsWith("postgis_") -> Unsupported.SPATIAL;
+            default -> null;
+        };
+    }
+
     @Override
     public void enterEveryRule(ParserRuleContext context) {
         if (context instanceof BiplaneSqlParser.FunctionNameContext) {
             String name = context.getStop().getText().toLowerCase(Locale.ROOT);
-            if (name.startsWith("jsonb_path_")) {
-                throw Unsupported.JSON_PATH.at(Names.position(context)).toException();
-            }
-            if (FULL_TEXT.contains(name) || name.equals("rehome_row")) {
-                throw (FULL_TEXT.contains(name) ? Unsupported.FULL_TEXT : Unsupported.REHOMING)
-                        .at(Names.position(context))
-                        .toException();
+            Unsupported refusal = ofFunction(name);
+            if (refusal != null) {
+                throw refusal.at(Names.position(context)).toException();
             }
         }
         String feature = feature(context.getRuleIndex());

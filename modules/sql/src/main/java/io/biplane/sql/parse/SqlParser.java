@@ -58,6 +58,7 @@ public final class SqlParser {
             RefusedClauses.check(tree);
             statement = builder.statement(tree);
         } catch (SqlException failure) {
+            UnsupportedStatements.checkNested(tokens.getTokens());
             throw UnsupportedFeatures.explain(tokens.getTokens(), failure);
         }
         boolean isOuter = statement instanceof Statement.Prepare;

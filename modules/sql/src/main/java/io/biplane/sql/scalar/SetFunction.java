@@ -228,10 +228,18 @@ public record SetFunction(
                                     time -> direction > 0
                                             ? (Long) time <= (Long) a[1]
                                             : (Long) time >= (Long) a[1],
-                                    time -> plus.apply(time, a[2]))
+                                    time -> advanced(time, plus.apply(time, a[2]), direction))
                             .map(time -> new Object[] {time})
                             .iterator();
                 });
+    }
+
+    /** A step such as 1 month -30 days, or any step from infinity, may not get closer to the end. */
+    private static Object advanced(Object time, Object next, int direction) {
+        if (direction > 0 ? (Long) next <= (Long) time : (Long) next >= (Long) time) {
+            throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, "the step does not advance the series");
+        }
+        return next;
     }
 
     private static SqlException zeroStep() {

@@ -16,6 +16,7 @@ final class UnusedVariables {
             always_distribute_full_scans|off|BOOLEAN
             avoid_buffering|off|BOOLEAN
             backslash_quote|safe_encoding|WORD|safe_encoding
+            canary_stats_mode|auto|WORD|auto,force_canary,force_stable
             copy_transaction_quality_of_service|background|WORD|background,regular,critical
             cost_scans_with_default_col_size|off|BOOLEAN
             default_text_search_config|english|TEXT
@@ -57,9 +58,14 @@ final class UnusedVariables {
             reorder_joins_limit|8|NUMBER
             results_buffer_size|512 KiB|SIZE
             synchronize_seqscans|on|BOOLEAN
+            tcp_keepalives_count|0|NUMBER
+            tcp_keepalives_idle|0|TEXT
+            tcp_keepalives_interval|0|TEXT
+            tcp_user_timeout|0|TEXT
             tracing|off|TEXT
             transaction_rows_read_log|0|NUMBER
             transaction_rows_written_log|0|NUMBER
+            troubleshooting_mode|off|BOOLEAN
             troubleshooting_mode_enabled|off|BOOLEAN
             use_declarative_schema_changer|on|WORD|off,on,unsafe,unsafe_always
             vector_search_beam_size|32|NUMBER
@@ -68,6 +74,7 @@ final class UnusedVariables {
 
     /** These would change results or locking, and take only their initial value. */
     static final SortedMap<String, Variable> FIXED = Variable.parse("""
+            create_table_with_schema_locked|off|BOOLEAN
             disallow_full_table_scans|off|BOOLEAN
             enable_auto_rehoming|off|BOOLEAN
             enable_implicit_select_for_update|on|BOOLEAN
@@ -81,6 +88,7 @@ final class UnusedVariables {
             stub_catalog_tables|on|BOOLEAN
             transaction_rows_read_err|0|NUMBER
             transaction_rows_written_err|0|NUMBER
+            use_backups_with_ids|off|BOOLEAN
             """.lines().toList());
 
     private UnusedVariables() {}
