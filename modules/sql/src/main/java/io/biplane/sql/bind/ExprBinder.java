@@ -280,8 +280,11 @@ final class ExprBinder {
                 binary.position(), Positions.start(binary.left()), Positions.start(binary.right()));
         if (isEmptyArray(binary.left()) || isEmptyArray(binary.right())) {
             // The path into a JSONB is an array too, which the literal '{}' becomes.
-            boolean isPath = isEmptyArray(binary.right()) && binary.operator().symbol().startsWith("#>");
-            List<Scalar> sides = bind(List.of(binary.left(), isPath ? new Expr.StringLiteral("{}", places.right()) : binary.right()));
+            boolean isPath =
+                    isEmptyArray(binary.right()) && binary.operator().symbol().startsWith("#>");
+            List<Scalar> sides = bind(List.of(
+                    binary.left(),
+                    isPath ? new Expr.StringLiteral("{}", places.right()) : binary.right()));
             return coercion.operator(binary.operator(), sides.getFirst(), sides.getLast(), places);
         }
         return coercion.operator(

@@ -296,7 +296,8 @@ final class FunctionBinder {
             throw undefined(call, List.of());
         }
         String name = call.name().toUpperCase(Locale.ROOT);
-        return coercion.sameType(exprs.bind(call.arguments()), name, Positions.starts(call.arguments()));
+        return coercion.sameType(
+                exprs.bind(call.arguments()), name, Positions.starts(call.arguments()));
     }
 
     private Scalar extreme(Expr.FunctionCall call, int sign) {
@@ -328,7 +329,8 @@ final class FunctionBinder {
 
     /** An INT8 serves as an element of an INT4[], if it fits. */
     private Optional<Scalar> narrowed(Scalar value, SqlType type, int at) {
-        return coercion.implicit(value, SqlType.of(type.kind().general()), at).map(general -> coercion.cast(general, type, at, at));
+        return coercion.implicit(value, SqlType.of(type.kind().general()), at)
+                .map(general -> coercion.cast(general, type, at, at));
     }
 
     /** What the arguments have to be beside the array itself. */
@@ -352,7 +354,8 @@ final class FunctionBinder {
             coerced.add(
                     i == 0
                             ? argument
-                            : coercion.implicit(argument, wanted, position).or(() -> narrowed(argument, wanted, position))
+                            : coercion.implicit(argument, wanted, position)
+                                    .or(() -> narrowed(argument, wanted, position))
                                     .orElseThrow(() -> undefined(call, arguments)));
         }
         Function function = ArrayFunctions.find(

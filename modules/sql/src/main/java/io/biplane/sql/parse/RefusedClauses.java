@@ -55,7 +55,8 @@ final class RefusedClauses implements ParseTreeListener {
             case "rehome_row" -> Unsupported.REHOMING;
             case String _ when FULL_TEXT.contains(name) -> Unsupported.FULL_TEXT;
             case String _ when name.startsWith("jsonb_path_") -> Unsupported.JSON_PATH;
-            case String _ when name.startsWith("st_") || name.startsWith("postgis_") -> Unsupported.SPATIAL;
+            case String _
+            when name.startsWith("st_") || name.startsWith("postgis_") -> Unsupported.SPATIAL;
             default -> null;
         };
     }

@@ -33,13 +33,19 @@ final class UnsupportedStatements {
             new Group(
                     "The planner goes by rules and needs no statistics.",
                     "create statistics",
-                    "show statistics", "show statement hints"),
+                    "show statistics",
+                    "show statement hints"),
             new Group("Send it to a node's PostgreSQL port, as psql does.", "copy"),
             new Group(
                     "Write rows by INSERT with several VALUES, and read them by SELECT.",
                     "export",
                     "import"),
-            new Group("Use CREATE VIEW or CREATE TABLE AS.", "create materialized", "alter materialized", "drop materialized", "refresh"),
+            new Group(
+                    "Use CREATE VIEW or CREATE TABLE AS.",
+                    "create materialized",
+                    "alter materialized",
+                    "drop materialized",
+                    "refresh"),
             new Group("Leave it out: constraints are checked at once.", "set constraints"),
             new Group(
                     "Ask by SELECT from time to time: there are no notifications.",
@@ -57,7 +63,12 @@ final class UnsupportedStatements {
                     "show functions",
                     "show procedures",
                     "show triggers"),
-            new Group("Text is compared by code point.", "create collation", "alter collation", "drop collation", "create text"),
+            new Group(
+                    "Text is compared by code point.",
+                    "create collation",
+                    "alter collation",
+                    "drop collation",
+                    "create text"),
             new Group(
                     "Filter the rows in a view, and grant that.",
                     "create policy",
@@ -71,16 +82,36 @@ final class UnsupportedStatements {
                     "show default session",
                     "show full",
                     "show histogram",
-                    "show trace", "show compact", "show kv trace",
-                    "show transactions", "show all transactions", "show cluster transactions", "show local transactions",
+                    "show trace",
+                    "show compact",
+                    "show kv trace",
+                    "show transactions",
+                    "show all transactions",
+                    "show cluster transactions",
+                    "show local transactions",
                     "show types"),
             new Group("Drop the connection and create it again.", "alter external"),
-            new Group("Use COMMIT: there is no two-phase commit.", "commit prepared", "rollback prepared"),
+            new Group(
+                    "Use COMMIT: there is no two-phase commit.",
+                    "commit prepared",
+                    "rollback prepared"),
             new Group("Use EXPLAIN (VERBOSE).", "explain verbose"),
             new Group(
                     "Nothing takes its place; the report of a run shows what the cluster did.",
-                    "create changefeed", "alter changefeed", "experimental changefeed", "inspect", "show inspect",
-                    "show range", "show cluster ranges", "show commit timestamp", "show last query", "show syntax", "alter job", "check external", "create logical", "show logical"));
+                    "create changefeed",
+                    "alter changefeed",
+                    "experimental changefeed",
+                    "inspect",
+                    "show inspect",
+                    "show range",
+                    "show cluster ranges",
+                    "show commit timestamp",
+                    "show last query",
+                    "show syntax",
+                    "alter job",
+                    "check external",
+                    "create logical",
+                    "show logical"));
 
     /** What may follow the name in ALTER DATABASE and RANGE. */
     private static final List<String> RANGE_ACTIONS = List.of(
@@ -128,7 +159,8 @@ final class UnsupportedStatements {
     }
 
     private static boolean altersRanges(List<? extends Token> tokens) {
-        if (tokens.get(0).getType() != BiplaneSqlLexer.ALTER || !List.of("database", "range").contains(word(tokens.get(1)))) {
+        if (tokens.get(0).getType() != BiplaneSqlLexer.ALTER
+                || !List.of("database", "range").contains(word(tokens.get(1)))) {
             return false;
         }
         int action = 3;

@@ -234,10 +234,13 @@ public record SetFunction(
                 });
     }
 
-    /** A step such as 1 month -30 days, or any step from infinity, may not get closer to the end. */
+    /**
+     * A step such as 1 month -30 days, or any step from infinity, may not get closer to the end.
+     */
     private static Object advanced(Object time, Object next, int direction) {
         if (direction > 0 ? (Long) next <= (Long) time : (Long) next >= (Long) time) {
-            throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, "the step does not advance the series");
+            throw new SqlException(
+                    SqlState.INVALID_PARAMETER_VALUE, "the step does not advance the series");
         }
         return next;
     }

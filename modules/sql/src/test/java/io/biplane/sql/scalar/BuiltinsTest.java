@@ -46,20 +46,24 @@ class BuiltinsTest {
         List<List<Object>> rests = combinations(kinds.subList(1, kinds.size()));
         return texts(kinds.getFirst()).stream()
                 .map(kinds.getFirst()::parse)
-                .flatMap(first -> rests.stream().map(rest -> Stream.concat(Stream.of(first), rest.stream()).toList()))
+                .flatMap(first -> rests.stream()
+                        .map(rest ->
+                                Stream.concat(Stream.of(first), rest.stream()).toList()))
                 .toList();
     }
 
     private static List<String> texts(Kind kind) {
         return switch (kind.sqlName()) {
-            case "int8" -> List.of("0", "1", "-1", "55296", "9223372036854775807", "-9223372036854775808");
+            case "int8" ->
+                List.of("0", "1", "-1", "55296", "9223372036854775807", "-9223372036854775808");
             case "float8" -> List.of("0", "1", "-1.5", "1e308", "5e-324", "NaN", "-Infinity");
             case "decimal" -> List.of("0", "1", "-1.5", "1e400", "1e-400", "NaN", "Infinity");
             case "string" -> List.of("", "😀", "[\\", "%Y%", "day");
             case "string[]" -> List.of("{}", "{0}", "{a,NULL}", "{9999999999,a}");
             case "jsonb" -> List.of("null", "[]", "[[1]]", "{\"a\": {}}");
             case "inet" -> List.of("0.0.0.0/0", "::1");
-            case "timestamp", "timestamptz" -> List.of("epoch", "0011-02-03 BC", "infinity", "-infinity");
+            case "timestamp", "timestamptz" ->
+                List.of("epoch", "0011-02-03 BC", "infinity", "-infinity");
             case "bool" -> List.of("true", "false");
             default -> List.of();
         };
