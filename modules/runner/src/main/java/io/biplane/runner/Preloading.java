@@ -1,5 +1,6 @@
 package io.biplane.runner;
 
+import java.util.Locale;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.recovery.format.Manifest;
 import io.biplane.runner.sql.SqlSetUp;
@@ -80,6 +81,33 @@ final class Preloading {
                                         spec.rowBytes()))));
             }
         }
+        for (Preload preload : preloads) {
+            if (isUsedBySetUp(preload)) {
+                awaitSettled();
+                preload.table().storeShortRows();
+            }
+        }
+    }
+
+    private boolean isUsedBySetUp(Preload preload) {
+        String table = preload.table().name().toLowerCase(Locale.ROOT);
+        return scenario.setUp().stream()
+                .flatMap(file -> file.statements().stream())
+                .anyMatch(statement -> statement.text().toLowerCase(Locale.ROOT).contains(table));
+    }
+
+    /** Follows the files of {@code setup}; drives the simulation. */
+    void afterSetUp() {
+        for (Preload preload : preloads) {
+            preload.table().keepRanges(preload.spec().ranges());
+            preload.table().prepare();
+        }
+    }
+
+    private void awaitSettled() {
+        await(
+                () -> clusters.all().stream().allMatch(PreloadedTable::isSettled),
+                "replicas were still moving");
     }
 
     /** For the summary: the tables whose ranges are larger than a real cluster's. */
@@ -133,9 +161,7 @@ final class Preloading {
                         .end(true)));
             });
         }
-        await(
-                () -> clusters.all().stream().allMatch(PreloadedTable::isSettled),
-                "replicas were still moving");
+        awaitSettled();
         for (Preload preload : preloads) {
             store(clusters.of(preload.virtualCluster()), preload.table().rows(), streams);
         }

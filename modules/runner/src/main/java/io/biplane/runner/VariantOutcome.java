@@ -139,7 +139,7 @@ final class VariantOutcome {
     VariantResult result(Seen seen, boolean interrupted) {
         List<CheckResult> checks = new ArrayList<>();
         Set<String> remarks = new LinkedHashSet<>(timeline.remarks());
-        remarks.addAll(Preloading.remarks(scenario));
+        remarks.addAll(seen.world().setUpRemarks());
         for (Check check : scenario.expectations().always()) {
             CheckResult found = check(seen, check, interrupted);
             if (!check.isDefault() || found.outcome() != Outcome.UNKNOWN) {

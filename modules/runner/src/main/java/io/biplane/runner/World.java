@@ -1,5 +1,6 @@
 package io.biplane.runner;
 
+import java.util.ArrayList;
 import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
@@ -96,6 +97,7 @@ final class World {
 
     private final Map<String, Optional<ZoneConformance.Violation>> zoneViolations = new TreeMap<>();
 
+    private final List<String> setUpRemarks = new ArrayList<>();
     private final Loads loads;
     private final JobWatch jobs;
     private final StagingWatch stagings;
@@ -206,15 +208,18 @@ final class World {
         Preloading preloading = new Preloading(scenario, clusters, simulation);
         Translation.inOrderOfTables(scenario).forEach(load -> loads.setUp(load.name()));
         SqlSetUp.run(scenario.setUp(), clusters);
+        preloading.afterSetUp();
         for (int i = 0; i < scenario.clusters().size(); i++) {
-            SimCluster cluster = clusters.all().get(i);
-            boolean hasOwnZones = scenario.setUp().stream()
-                    .anyMatch(file -> file.configuresZones()
-                            && clusters.of(file.virtualCluster()) == cluster);
-            ZoneSetUp.run(scenario.clusters().get(i).storage().zones(), hasOwnZones, cluster);
+            ZoneSetUp.run(scenario.clusters().get(i).storage().zones(), clusters.all().get(i))
+                    .ifPresent(setUpRemarks::add);
         }
         streams.setUp();
         preloading.fill(streams.watch(), restores);
+    }
+
+    /** For the summary: where the run begins otherwise than a real cluster would be expected to. */
+    List<String> setUpRemarks() {
+        return Stream.concat(Preloading.remarks(scenario).stream(), setUpRemarks.stream()).toList();
     }
 
     /** Lifts the limits of disks if declared values would make the final reads take hours. */

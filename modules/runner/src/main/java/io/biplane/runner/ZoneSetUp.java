@@ -1,5 +1,6 @@
 package io.biplane.runner;
 
+import java.util.Optional;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.scenario.model.ZoneSpec;
 import io.biplane.testbed.client.SetUpFailed;
@@ -13,7 +14,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Configures a cluster's {@code zone_configs} by SQL, and waits for its ranges to follow. */
+/**
+ * Configures a cluster's {@code zone_configs} by SQL, and waits for its ranges to follow all zones,
+ * also those that {@code setup} has made with regions and localities.
+ */
 @NullMarked
 final class ZoneSetUp {
     /** For a zone to reach the nodes: a SQL server's poll, a node's poll, and a margin. */
@@ -29,17 +33,17 @@ final class ZoneSetUp {
     /**
      * Drives the simulation.
      *
-     * @param hasOwnZones whether {@code setup} has configured zones
+     * @return for the summary, why a zone cannot be obeyed
      * @throws SetUpFailed when a statement is refused, or the ranges do not follow
      */
-    static void run(List<ZoneSpec> zones, boolean hasOwnZones, SimCluster cluster) {
-        if (zones.isEmpty() && !hasOwnZones) {
-            return;
-        }
+    static Optional<String> run(List<ZoneSpec> zones, SimCluster cluster) {
         Statements statements = new Statements(cluster);
         zones.forEach(zone -> statements.must(
                 cluster.config().virtualized() ? zone.virtualCluster() : "system",
                 statement(zone)));
+        if (!cluster.storedTables().hasZones()) {
+            return Optional.empty();
+        }
         Simulation simulation = cluster.simulation();
         long untilNanos = simulation.nowNanos() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
         simulation.runFor(PROPAGATION_NANOS);
@@ -52,6 +56,13 @@ final class ZoneSetUp {
                     + (zones.isEmpty() ? "'setup'" : "'zone_configs'") + " was applied, "
                     + found.range().id() + " " + found.problem());
         });
+        return ZoneConformance.firstShortfall(cluster)
+                .map(found -> "the zones cannot be obeyed: "
+                        + cluster.storedTables()
+                                .firstIn(found.range().span())
+                                .map(table -> "a range of " + table.name().table())
+                                .orElse("range " + found.range().id())
+                        + " " + found.problem());
     }
 
     /** Names of loads have no double quotes, and canonical values no single ones. */

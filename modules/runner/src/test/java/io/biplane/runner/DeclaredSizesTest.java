@@ -185,4 +185,42 @@ class DeclaredSizesTest {
                 .asString()
                 .contains("5 GB", "8 ranges of 625 MB", "range_max_bytes");
     }
+
+    /** The backup's duration shows that the rewritten rows have their size, and the restore too. */
+    @Test
+    void when_theSetUpRewritesPreloadedData_then_itKeepsItsRowsAndSize() throws Exception {
+        VariantResult result = run("""
+                clusters:
+                  e: { storage: heap, virtual_clusters: { main: { data: 1GB, full_backup: s3://b/old }, copy: {} } }
+                object_store: { bandwidth: 80MiB/s }
+                setup: [s.sql]
+                files:
+                  s.sql: |
+                    ALTER TABLE main_data ADD COLUMN n INT NOT NULL DEFAULT 7;
+                    ALTER TABLE main_data ALTER PRIMARY KEY USING COLUMNS (n, k);
+                timeline:
+                  - { at: 1s, id: save, backup: s3://b/main }
+                  - { after: save, id: back, restore: { from: s3://b/old, virtual_cluster: copy } }
+                horizon: 40s
+                expect:
+                  always:
+                    - restores_equal
+                    - { name: all rows, virtual_cluster: main, sql: SELECT sum(n)::INT FROM main_data, rows: [420] }
+                """);
+
+        assertThat(seconds(result, "save")).isCloseTo(1e9 / (80 * MIB), withinPercentage(20));
+        assertThat(seconds(result, "back")).isGreaterThan(1e9 / (125 * MIB));
+    }
+
+    @Test
+    void when_theSetUpNamesARegion_then_preloadedDataStartsThere() throws Exception {
+        run("""
+                clusters:
+                  e: { nodes: 6, regions: [a, b], storage: heap, virtual_clusters: { main: { data: 2GB } } }
+                setup: [s.sql]
+                files: { s.sql: ALTER DATABASE defaultdb PRIMARY REGION b; }
+                horizon: 1s
+                expect: { always: [zones_obeyed] }
+                """);
+    }
 }

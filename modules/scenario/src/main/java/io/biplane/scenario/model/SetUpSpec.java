@@ -24,9 +24,4 @@ public record SetUpSpec(
         statements = List.copyOf(statements);
     }
 
-    public boolean configuresZones() {
-        return statements.stream()
-                .anyMatch(statement ->
-                        statement.text().matches("(?is)ALTER\\b.*\\bCONFIGURE\\s+ZONE\\b.*"));
-    }
 }

@@ -195,6 +195,11 @@ public final class StoredTables {
         return new SpanConfigs(read.defaults(), wanted);
     }
 
+    /** Whether a statement has given a zone to anything, directly or by a region or locality. */
+    public boolean hasZones() {
+        return tenants().anyMatch(tenant -> !rows(ZoneTable.span(tenant.id())).isEmpty());
+    }
+
     /** The jobs of a virtual cluster, by id. */
     public Stream<JobRecord> jobsOf(TenantId tenant) {
         JobTable table = new JobTable(tenant);

@@ -52,6 +52,39 @@ public final class ZoneConformance {
                 .findFirst();
     }
 
+    /** The first range of a table whose constraints ask for more nodes than are live. */
+    public static Optional<Violation> firstShortfall(SimCluster cluster) {
+        ZoneConformance conformance = new ZoneConformance(cluster);
+        return cluster.ranges().stream()
+                .flatMap(range -> conformance.shortfall(conformance.configs.of(range)).stream()
+                        .filter(_ -> cluster.storedTables().firstIn(range.span()).isPresent())
+                        .map(problem -> new Violation(range, problem)))
+                .findFirst();
+    }
+
+    private Optional<String> shortfall(SpanConfig config) {
+        return Stream.concat(
+                        shortfall(config.voterConstraints(), config.voters(), "voters"),
+                        shortfall(
+                                config.constraints(),
+                                config.voters() + config.nonVoters(),
+                                "replicas"))
+                .findFirst()
+                .or(() -> Optional.of("needs " + config.voters() + " voters, and there are "
+                                + live.size() + " nodes")
+                        .filter(_ -> live.size() < config.voters()));
+    }
+
+    private Stream<String> shortfall(List<Conjunction> constraints, int all, String role) {
+        return constraints.stream().flatMap(conjunction -> {
+            long wanted = conjunction.replicas() == Conjunction.ALL ? all : conjunction.replicas();
+            long nodes = matching(live, conjunction);
+            return Stream.of("needs " + wanted + " " + role + " in " + conjunction.constraints()
+                            + ", which has " + nodes + (nodes == 1 ? " node" : " nodes"))
+                    .filter(_ -> nodes < wanted);
+        });
+    }
+
     private Optional<String> problem(RangeDescriptor range) {
         if (configs.firstBorder(range.span()).isPresent()) {
             return Optional.of("is not split where its zone changes");
