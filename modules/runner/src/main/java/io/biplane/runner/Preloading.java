@@ -1,6 +1,5 @@
 package io.biplane.runner;
 
-import java.util.Locale;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.recovery.format.Manifest;
 import io.biplane.runner.sql.SqlSetUp;
@@ -23,6 +22,7 @@ import org.jspecify.annotations.NullMarked;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,6 +1,5 @@
 package io.biplane.runner;
 
-import java.util.ArrayList;
 import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
@@ -49,6 +48,7 @@ import io.biplane.testbed.observe.StagingWatch;
 import io.biplane.testbed.wire.ClusterWire;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -210,7 +210,9 @@ final class World {
         SqlSetUp.run(scenario.setUp(), clusters);
         preloading.afterSetUp();
         for (int i = 0; i < scenario.clusters().size(); i++) {
-            ZoneSetUp.run(scenario.clusters().get(i).storage().zones(), clusters.all().get(i))
+            ZoneSetUp.run(
+                            scenario.clusters().get(i).storage().zones(),
+                            clusters.all().get(i))
                     .ifPresent(setUpRemarks::add);
         }
         streams.setUp();
@@ -219,7 +221,8 @@ final class World {
 
     /** For the summary: where the run begins otherwise than a real cluster would be expected to. */
     List<String> setUpRemarks() {
-        return Stream.concat(Preloading.remarks(scenario).stream(), setUpRemarks.stream()).toList();
+        return Stream.concat(Preloading.remarks(scenario).stream(), setUpRemarks.stream())
+                .toList();
     }
 
     /** Lifts the limits of disks if declared values would make the final reads take hours. */

@@ -1,6 +1,5 @@
 package io.biplane.runner;
 
-import java.util.Optional;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.scenario.model.ZoneSpec;
 import io.biplane.testbed.client.SetUpFailed;
@@ -11,6 +10,7 @@ import io.biplane.testbed.cluster.ZoneConformance;
 import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 

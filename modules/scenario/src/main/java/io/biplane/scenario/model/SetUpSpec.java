@@ -23,5 +23,4 @@ public record SetUpSpec(
     public SetUpSpec {
         statements = List.copyOf(statements);
     }
-
 }

@@ -1,14 +1,5 @@
 package io.biplane.testbed.backup;
 
-import io.biplane.testbed.client.SetUpFailed;
-import io.biplane.sql.catalog.QualifiedName;
-import io.biplane.sql.types.KeyEncoding;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.TreeMap;
-import java.util.Comparator;
-import java.util.function.BinaryOperator;
 import io.biplane.base.codec.DeclaredLength;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Int8Keys;
@@ -23,22 +14,31 @@ import io.biplane.recovery.format.Counts;
 import io.biplane.recovery.format.DataFile;
 import io.biplane.recovery.format.Manifest;
 import io.biplane.recovery.source.ReplicatedSpans;
+import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.types.Bytes;
+import io.biplane.sql.types.KeyEncoding;
 import io.biplane.storage.engine.Version;
+import io.biplane.testbed.client.SetUpFailed;
 import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.SimCluster;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A table of large rows with declared lengths. Its rows are put straight into stores and backups,
@@ -157,9 +157,10 @@ public final class PreloadedTable {
         String marker = shortFiller();
         List<Version> longer = new ArrayList<>();
         Stream<Span> indexes = tables().flatMap(table -> Stream.concat(
-                        Stream.of(table.primaryIndex()), table.indexes().stream())
-                .map(index ->
-                        KeyEncoding.indexPrefix(TenantKeys.prefix(tenant), table.id(), index.id()))).map(prefix -> new Span(prefix, prefix.prefixEnd()));
+                                Stream.of(table.primaryIndex()), table.indexes().stream())
+                        .map(index -> KeyEncoding.indexPrefix(
+                                TenantKeys.prefix(tenant), table.id(), index.id())))
+                .map(prefix -> new Span(prefix, prefix.prefixEnd()));
         // Not the tables' whole spans, which still hold the indexes that the set-up has dropped.
         for (Version version : newest(indexes.flatMap(cluster.storedTables()::versions))) {
             if (text(version.key().bytes()).contains(marker)) {

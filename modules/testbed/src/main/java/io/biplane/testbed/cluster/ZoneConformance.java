@@ -57,7 +57,8 @@ public final class ZoneConformance {
         ZoneConformance conformance = new ZoneConformance(cluster);
         return cluster.ranges().stream()
                 .flatMap(range -> conformance.shortfall(conformance.configs.of(range)).stream()
-                        .filter(_ -> cluster.storedTables().firstIn(range.span()).isPresent())
+                        .filter(_ ->
+                                cluster.storedTables().firstIn(range.span()).isPresent())
                         .map(problem -> new Violation(range, problem)))
                 .findFirst();
     }
