@@ -6,6 +6,7 @@ import io.biplane.sql.error.SqlState;
 /**
  * How COPY writes rows. Source: PostgreSQL 15 manual, "COPY", file formats.
  *
+ * @param isBinary only from the client; the other fields then have no effect
  * @param isCsv otherwise text with backslashes
  * @param hasHeader whether the first line names the columns
  * @param nullText what stands for NULL
@@ -13,6 +14,7 @@ import io.biplane.sql.error.SqlState;
  * @param escape of csv, before a quote within a value
  */
 public record CopyFormat(
+        boolean isBinary,
         boolean isCsv,
         boolean hasHeader,
         char delimiter,
@@ -22,12 +24,17 @@ public record CopyFormat(
     /** Takes options in any order; what is not said depends on the format. */
     static final class Builder {
         private static final char UNSAID = '\0';
+        private boolean isBinary;
         private boolean isCsv;
         private boolean hasHeader;
         /** Delimiter, quote, escape. */
         private final char[] characters = {UNSAID, UNSAID, UNSAID};
 
         private final StringBuilder nullText = new StringBuilder("\0");
+
+        void binary() {
+            isBinary = true;
+        }
 
         void csv(boolean is) {
             isCsv = is;
@@ -61,6 +68,7 @@ public record CopyFormat(
             char quote = said(1, '"');
             boolean isNullSaid = nullText.indexOf("\0") < 0;
             return new CopyFormat(
+                    isBinary,
                     isCsv,
                     hasHeader,
                     said(0, isCsv ? ',' : '\t'),

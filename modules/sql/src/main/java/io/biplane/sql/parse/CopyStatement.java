@@ -147,7 +147,7 @@ public record CopyStatement(
             take("with");
             boolean isList = take("(");
             while (next < tokens.size() && !word().equals(")")) {
-                option(format);
+                option(format, place.equals("stdin"));
                 if (isList && !word().equals(")")) {
                     expect(",");
                 }
@@ -161,7 +161,7 @@ public record CopyStatement(
             return format.build();
         }
 
-        private void option(CopyFormat.Builder format) {
+        private void option(CopyFormat.Builder format, boolean isFrom) {
             int at = tokens.get(next).getStartIndex() + 1;
             String name = word();
             next++;
@@ -172,9 +172,13 @@ public record CopyStatement(
             switch (name) {
                 case "text" -> format.csv(false);
                 case "csv" -> format.csv(true);
-                case "binary" ->
-                    throw SqlError.unsupported("binary COPY", "Use text or csv.", at)
-                            .toException();
+                case "binary" -> {
+                    if (!isFrom) {
+                        throw SqlError.unsupported("binary COPY TO", "Use text or csv.", at)
+                                .toException();
+                    }
+                    format.binary();
+                }
                 case "header" -> {
                     boolean isOff = List.of("false", "off", "0").contains(value());
                     next += isOff || List.of("true", "on", "1").contains(value()) ? 1 : 0;

@@ -18,13 +18,13 @@ import java.util.Optional;
 final class CopyInPhase implements Conversation.Phase {
     private final ClientSession session;
     private final CopyRows rows;
-    private final CopyReader reader;
+    private final CopyDecoder reader;
     private final CopyTransfer.Owner owner;
     private final List<List<Object>> waiting = new ArrayList<>();
 
     private boolean isCanceled;
 
-    CopyInPhase(ClientSession session, CopyRows rows, CopyReader reader, CopyTransfer.Owner owner) {
+    CopyInPhase(ClientSession session, CopyRows rows, CopyDecoder reader, CopyTransfer.Owner owner) {
         this.session = session;
         this.rows = rows;
         this.reader = reader;
@@ -58,11 +58,11 @@ final class CopyInPhase implements Conversation.Phase {
         return switch (FrontendDecoder.decode(frame.type(), frame.content())) {
             case FrontendMessage.CopyData(byte[] bytes)
             when !frame.isTooLong() -> {
-                reader.read(bytes, row -> waiting.add(rows.values(row, reader)));
+                reader.read(bytes, waiting::add);
                 yield write(false);
             }
             case FrontendMessage.CopyDone _ -> {
-                reader.end(row -> waiting.add(rows.values(row, reader)));
+                reader.end(waiting::add);
                 yield write(true);
             }
             case FrontendMessage.CopyFail(String reason) -> throw CopyRows.canceled(reason);

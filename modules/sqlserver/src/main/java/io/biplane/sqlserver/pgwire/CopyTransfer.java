@@ -75,11 +75,12 @@ final class CopyTransfer {
                 }));
     }
 
-    /** Announces rows of text. */
+    /** Announces rows and their format. */
     private void describe(char type, int columnCount) {
-        ServerStream output = session.output().begin(type).u8(0).i16(columnCount);
+        int format = copy.format().isBinary() ? 1 : 0;
+        ServerStream output = session.output().begin(type).u8(format).i16(columnCount);
         for (int i = 0; i < columnCount; i++) {
-            output.i16(0);
+            output.i16(format);
         }
         output.end();
     }
@@ -134,7 +135,10 @@ final class CopyTransfer {
                 : Promise.done();
         return ready.map(begun -> {
             describe('G', columns.size());
-            return new CopyInPhase(session, rows, new CopyReader(copy.format()), owner);
+            CopyDecoder decoder = copy.format().isBinary()
+                    ? new BinaryCopyDecoder(columns, session.style())
+                    : new CopyDecoder.Text(new CopyReader(copy.format()), rows);
+            return new CopyInPhase(session, rows, decoder, owner);
         });
     }
 }

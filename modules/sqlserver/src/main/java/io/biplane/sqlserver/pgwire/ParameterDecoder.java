@@ -67,7 +67,7 @@ final class ParameterDecoder {
         return values;
     }
 
-    private static Object value(Kind kind, byte[] bytes, boolean isBinary, TextStyle style) {
+    static Object value(Kind kind, byte[] bytes, boolean isBinary, TextStyle style) {
         if (kind.isUserDefined() && !isBinary) {
             // The plan parses it: the enum may have more labels by now.
             return Utf8.decode(bytes);
