@@ -88,6 +88,15 @@ final class Definitions {
                         : SequenceNames.shown(sql));
     }
 
+    /** As CockroachDB's {@code information_schema} has it, which TypeORM compares with a model. */
+    static Optional<String> untypedDefaultOf(TableDescriptor table, ColumnDescriptor column) {
+        return column.defaultSql()
+                .filter(sql -> !table.info().isIdentity(column.id()))
+                .map(sql -> sql.matches("current_(timestamp|date)")
+                        ? sql + "()"
+                        : SequenceNames.shown(sql));
+    }
+
     /** What {@code pg_attrdef} holds: the DEFAULT, or the expression of a computed column. */
     static Optional<String> expressionOf(TableDescriptor table, ColumnDescriptor column) {
         return column.computed().map(Computed::sql).or(() -> defaultOf(table, column));

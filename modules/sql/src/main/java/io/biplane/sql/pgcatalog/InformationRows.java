@@ -148,7 +148,7 @@ final class InformationRows {
                 relation.name(),
                 column.name(),
                 attribute.number(),
-                Definitions.defaultOf(relation.table(), column)
+                Definitions.untypedDefaultOf(relation.table(), column)
                         .<Object>map(sql -> sql)
                         .orElse(Null.NULL),
                 column.isNullable() ? YES : NO,

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.function.IntBinaryOperator;
 
 /**
  * An IP address with the length of its network's prefix, in bits. The JDK's parser does not serve:
@@ -108,6 +109,19 @@ public record Inet(Bytes address, int prefix) {
             bytes[i] = (byte) (bytes[i] | hostBits(i));
         }
         return new Inet(Bytes.wrap(bytes), prefix);
+    }
+
+    /** Combines the addresses byte by byte, and has the longer prefix. Fails with 22023. */
+    Inet bitwise(Inet other, IntBinaryOperator operator) {
+        if (bits() != other.bits()) {
+            throw new SqlException(
+                    SqlState.INVALID_PARAMETER_VALUE, "cannot combine inet values of different sizes");
+        }
+        byte[] bytes = address.array().clone();
+        for (int i = 0; i < bytes.length; i++) {
+            bytes[i] = (byte) operator.applyAsInt(bytes[i], other.address.array()[i]);
+        }
+        return new Inet(Bytes.wrap(bytes), Math.max(prefix, other.prefix));
     }
 
     private int hostBits(int index) {

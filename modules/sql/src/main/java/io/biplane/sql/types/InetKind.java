@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiPredicate;
+import java.util.function.IntBinaryOperator;
 
 /** INET. IPv4 sorts before IPv6, then by address and by prefix length. */
 @NullMarked
@@ -101,7 +102,16 @@ public final class InetKind extends Kind {
                 test("<<=", (a, b) -> b.contains(a)),
                 test(">>", (a, b) -> a.contains(b) && a.prefix() < b.prefix()),
                 test("<<", (a, b) -> b.contains(a) && b.prefix() < a.prefix()),
-                test("&&", (a, b) -> a.contains(b) || b.contains(a)));
+                test("&&", (a, b) -> a.contains(b) || b.contains(a)),
+                bitwise("&", (a, b) -> a & b),
+                bitwise("|", (a, b) -> a | b),
+                OperatorSignature.prefix(
+                        "~", this, this, (a, _) -> ((Inet) a).bitwise((Inet) a, (bits, _) -> ~bits)));
+    }
+
+    private OperatorSignature bitwise(String symbol, IntBinaryOperator operator) {
+        return OperatorSignature.infix(
+                symbol, this, this, this, (a, b) -> ((Inet) a).bitwise((Inet) b, operator));
     }
 
     private OperatorSignature test(String symbol, BiPredicate<Inet, Inet> test) {

@@ -17,6 +17,7 @@ import io.biplane.sql.scalar.SessionNeed;
 import io.biplane.sql.scalar.Steps;
 import io.biplane.sql.types.Conversion;
 import io.biplane.sql.types.Datums;
+import io.biplane.sql.types.InetKind;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.OperatorSignature;
@@ -201,14 +202,15 @@ public final class Coercion {
 
     /** {@code ~ operand}; 42883 if it is no integer. */
     public Scalar complement(Scalar operand, int position) {
-        Scalar number = implicit(operand, SqlType.INT8, position)
+        Kind kind = operand.type().kind() == InetKind.INET ? InetKind.INET : Kind.INT8;
+        Scalar number = implicit(operand, SqlType.of(kind), position)
                 .orElseThrow(() -> new SqlException(
                         SqlState.UNDEFINED_FUNCTION,
                         "unsupported unary operator on type "
                                 + operand.type().kind().sqlName(),
                         position));
         return new Scalar.Call(
-                Operators.of(Types.prefix("~", Kind.INT8).orElseThrow()), List.of(number));
+                Operators.of(Types.prefix("~", kind).orElseThrow()), List.of(number));
     }
 
     /** The call computed now if its arguments are constants, with the settings of the session. */
