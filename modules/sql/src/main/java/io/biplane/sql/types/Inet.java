@@ -115,7 +115,8 @@ public record Inet(Bytes address, int prefix) {
     Inet bitwise(Inet other, IntBinaryOperator operator) {
         if (bits() != other.bits()) {
             throw new SqlException(
-                    SqlState.INVALID_PARAMETER_VALUE, "cannot combine inet values of different sizes");
+                    SqlState.INVALID_PARAMETER_VALUE,
+                    "cannot combine inet values of different sizes");
         }
         byte[] bytes = address.array().clone();
         for (int i = 0; i < bytes.length; i++) {

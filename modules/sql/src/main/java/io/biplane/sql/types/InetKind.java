@@ -106,7 +106,10 @@ public final class InetKind extends Kind {
                 bitwise("&", (a, b) -> a & b),
                 bitwise("|", (a, b) -> a | b),
                 OperatorSignature.prefix(
-                        "~", this, this, (a, _) -> ((Inet) a).bitwise((Inet) a, (bits, _) -> ~bits)));
+                        "~",
+                        this,
+                        this,
+                        (a, _) -> ((Inet) a).bitwise((Inet) a, (bits, _) -> ~bits)));
     }
 
     private OperatorSignature bitwise(String symbol, IntBinaryOperator operator) {

@@ -72,7 +72,9 @@ final class BinaryCopyDecoder implements CopyDecoder {
                 require(
                         count == -1 || count == columns.size(),
                         "row field count is " + count + ", expected " + columns.size());
-                expect(count == -1 ? Part.AFTER_TRAILER : Part.LENGTH, count == -1 ? 1 : Integer.BYTES);
+                expect(
+                        count == -1 ? Part.AFTER_TRAILER : Part.LENGTH,
+                        count == -1 ? 1 : Integer.BYTES);
             }
             case LENGTH -> {
                 int size = bytes.getInt();

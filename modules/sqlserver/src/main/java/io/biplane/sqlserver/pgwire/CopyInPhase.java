@@ -24,7 +24,8 @@ final class CopyInPhase implements Conversation.Phase {
 
     private boolean isCanceled;
 
-    CopyInPhase(ClientSession session, CopyRows rows, CopyDecoder reader, CopyTransfer.Owner owner) {
+    CopyInPhase(
+            ClientSession session, CopyRows rows, CopyDecoder reader, CopyTransfer.Owner owner) {
         this.session = session;
         this.rows = rows;
         this.reader = reader;
