@@ -136,9 +136,14 @@ public final class MigrationFiles {
         if (files.isEmpty() || files.keySet().stream().anyMatch(FlywayLayout::isMigration)) {
             return files.isEmpty() ? previous : Optional.of("Flyway");
         }
-        return Files.isDirectory(path) || !MigrationNames.isOrdered(files.firstKey())
-                ? Optional.empty()
-                : Optional.of(path.resolveSibling("") + "/");
+        String name = files.firstKey();
+        if (Files.isDirectory(path)) {
+            return Optional.empty();
+        } else if (name.matches("[VvU][0-9].*") || FlywayLayout.isCallback(name)) {
+            return Optional.of("Flyway");
+        }
+        return Optional.of(path.resolveSibling("") + "/")
+                .filter(_ -> MigrationNames.isOrdered(name));
     }
 
     /**

@@ -213,6 +213,20 @@ class MigrationFolderTest {
     }
 
     @Test
+    void when_aShellExpandsFlywaysFiles_then_theyAreReadAsTheirFolder() throws IOException {
+        String names =
+                "R__v.sql U1__a.sql V10__c.sql V1__a.sql V2_b.sql V3__b.sql afterMigrate.sql";
+        touch(names);
+        assertThat(new MigrationFiles()
+                        .read(words(names).stream().map(root::resolve).toList()))
+                .singleElement()
+                .satisfies(folder -> {
+                    assertThat(applied(folder)).isEqualTo(applied(read()));
+                    assertThat(folder.problems()).isEqualTo(read().problems()).hasSize(1);
+                });
+    }
+
+    @Test
     void when_pathsAreListed_then_theyKeepTheirOrderExceptAmongAdjacentMigrations()
             throws IOException {
         touch("z.sql a/V1__x.sql a/V10__x.sql a/R__x.sql b/V2__x.sql");
