@@ -63,9 +63,9 @@ if [ -n "$CORPUS" ] && [ -f "$CORPUS" ]; then
     awk '!/^[0-9]+\r?$/' "$CORPUS" >"$store/swarm-corpus.tsv"
     # A line with draws of other seeds, or with flags that changed its file: its seed alone is another run.
     known=$(awk -F '\t' 'NF > 1 && NF < 4 && $2 !~ / / || /^[0-9]+\r?$/ { print $1 }' "$CORPUS" | tr -d '\r' | sort -nu | paste -s -d , -)
-    tr -d '\r' <"$CORPUS" | awk -F '\t' 'NF > 3 || $2 ~ / / { flags = $2; sub(/^[^ ]*/, "", flags)
+    tr -d '\r' <"$CORPUS" | awk -F '\t' 'NF > 3 || $2 ~ / / { flags = $2; sub(/^[^ ]*/, "", flags); file = $3; gsub(/\047/, "\047\"\047\"\047", file)
         print "::warning::this seed of the corpus is not run; shrink it and keep the file among the regressions:",
-        "biplane shrink", $3 ~ /^[A-Za-z0-9_.\/-]+$/ ? $3 : "\"" $3 "\"", "--seed", $1, "--swarm" flags (NF > 3 ? " --draws-of " $4 : "") }'
+        "biplane shrink", $3 ~ /^[A-Za-z0-9_.\/-]+$/ ? $3 : "\047" file "\047", "--seed", $1, "--swarm" flags (NF > 3 ? " --draws-of " $4 : "") }'
     tr -d '\r' <"$CORPUS" | awk -F '\t' 'NF == 3 { print $3 }' | sort -u | while IFS= read -r file; do
         why="is not there"
         [ ! -f "$file" ] || why="is not among the scenarios"

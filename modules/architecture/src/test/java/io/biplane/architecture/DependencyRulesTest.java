@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
 
+import io.biplane.sql.parse.SecretNumbering;
 import io.biplane.sql.parse.Secrets;
 
 import org.junit.jupiter.api.Test;
@@ -124,8 +125,8 @@ class DependencyRulesTest {
                 .should()
                 .dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage(
                                 "io.biplane.sql..", "io.biplane.raft..", "io.biplane.checker..")
-                        .and(DescribedPredicate.not(
-                                JavaClass.Predicates.equivalentTo(Secrets.class))))
+                        .and(DescribedPredicate.not(JavaClass.Predicates.belongToAnyOf(
+                                Secrets.class, SecretNumbering.class))))
                 .check(MainClasses.ALL);
     }
 

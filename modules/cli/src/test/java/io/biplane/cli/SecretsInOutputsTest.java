@@ -17,7 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** A secret of a step is in no output but the run folder's copy of the scenario. */
+/** A secret of a step is in no output and no stored file. */
 class SecretsInOutputsTest {
     private final Session session = new Session();
 
@@ -37,31 +37,37 @@ class SecretsInOutputsTest {
     }
 
     @Test
-    void when_stepsHaveSecrets_then_onlyTheCopyOfTheScenarioHasThem() throws Exception {
+    void when_stepsHaveSecrets_then_noFileHasThem_andTheRunReplays() throws Exception {
         String file = scenario("""
                   - { at: 1s, sql: { virtual_cluster: main, statement: "CREATE USER u PASSWORD 'hush'" } }
                   - { at: 1.1s, sql: { statement: "CRATE USER u PASSWRD 'hush'", expect_error: "42601" } }
                   - { at: 1.2s, sql: { statement: "ALTER USER u 'hush'", expect_error: "42P01" } }
                   - { at: 1.3s, sql: { statement: "BACKUP INTO 's3://b' WITH encryption_passphrase='hush'", expect_error: "0A000" } }
                   - { at: 1.4s, set_setting: { setting: enterprise.license, value: hush } }
+                  - { at: 1.5s, sql: "SELECT 1; ALTER USER u PASSWORD $p$hush$p$; SELECT 2" }
+                  - { at: 1.6s, id: flag, sql: "SELECT 1" }
                   - { at: 2s, kill: n1 }
                   - { at: 3s, sql: { statement: "ALTER USER u PASSWORD 'hush'" } }
                 """);
         Path store = folder.resolve("store");
 
-        assertThat(session.run("run", file, "-o", store.toString()))
+        String flag = "timeline.flag.sql=CREATE USER v PASSWORD 'hush2'";
+
+        assertThat(session.run("run", file, "--set", flag, "-o", store.toString()))
                 .as(session.err())
                 .isEqualTo(1);
+        String run = store.resolve("latest").toString();
+        session.run("replay", run, "--step", "--from", "1.5s", "--until", "1.52s");
+        session.run("replay", run, "-o", store.toString());
 
         assertThat(session.out() + session.err())
-                .contains("CREATE USER u PASSWORD '*****'")
+                .contains("CREATE USER u PASSWORD '*****'", "stand-in-f1", "the trace equals")
                 .doesNotContain("hush");
-        assertOnlyTheScenarioHasSecrets(store);
+        assertNoFileHasASecret(store);
     }
 
     @Test
-    void when_comparedValuesQueriesOrMistypedUrisHaveSecrets_then_onlyTheScenarioHasThem()
-            throws Exception {
+    void when_comparedValuesQueriesOrMistypedUrisHaveSecrets_then_noFileHasThem() throws Exception {
         String file = scenario("""
                   - { at: 1s, id: set, set_setting: { setting: enterprise.license, value: x } }
                   - { at: 1.1s, id: user, sql: { statement: "SELECT 1" } }
@@ -74,7 +80,7 @@ class SecretsInOutputsTest {
                   settings."server.oidc_authentication.client_secret": [hush]
                 expect:
                   always:
-                    - sql: SELECT 's3://b?AWS_SECRET_ACCESS_KEY=hush' <> ''
+                    - sql: SELECT count(*) >= 0 FROM [SHOW BACKUPS IN 's3://b?AWS_SECRET_ACCESS_KEY=hush']
                 """);
         Path store = folder.resolve("store");
 
@@ -83,7 +89,7 @@ class SecretsInOutputsTest {
                 .isEqualTo(1);
 
         assertThat(session.out() + session.err()).contains("value=*****#2").doesNotContain("hush");
-        assertOnlyTheScenarioHasSecrets(store);
+        assertNoFileHasASecret(store);
 
         // Release 0.2.0 named a variant's folder after the values as written.
         Path run = store.resolve("latest");
@@ -96,12 +102,12 @@ class SecretsInOutputsTest {
                 .doesNotContain("hush");
     }
 
-    private static void assertOnlyTheScenarioHasSecrets(Path store) throws Exception {
+    private static void assertNoFileHasASecret(Path store) throws Exception {
         try (Stream<Path> files = Files.walk(store)) {
             assertThat(files.filter(Files::isRegularFile).toList())
                     .filteredOn(SecretsInOutputsTest::hasSecret)
                     .map(path -> path.getFileName().toString())
-                    .containsExactly("scenario.yaml");
+                    .isEmpty();
         }
     }
 

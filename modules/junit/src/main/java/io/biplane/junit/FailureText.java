@@ -6,6 +6,7 @@ import io.biplane.junit.shrink.SqlRecord;
 import io.biplane.report.page.StoryText;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunResult;
+import io.biplane.runner.api.ShellWord;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.sql.parse.Secrets;
 import io.biplane.testbed.history.HistoryEvent;
@@ -34,13 +35,14 @@ final class FailureText {
 
     /** What to type to run one seed again, also where other modules have no such test. */
     static String replay(TestName test, long seed) {
-        return "mvn test -Dtest='" + test.selector()
-                + "' -Dsurefire.failIfNoSpecifiedTests=false -Dbiplane.seed=" + seed;
+        return "mvn test -Dtest=" + ShellWord.quoted(test.selector())
+                + " -Dsurefire.failIfNoSpecifiedTests=false -Dbiplane.seed=" + seed;
     }
 
     /** What to type to run some of it again. */
     static String replay(TestName test, long seed, Part part) {
-        return replay(test, seed) + (part.isWhole() ? "" : " -Dbiplane.only='" + part + "'");
+        return replay(test, seed)
+                + (part.isWhole() ? "" : " -Dbiplane.only=" + ShellWord.quoted(part.toString()));
     }
 
     /** Biplane's version; {@code dev} when it does not come from a jar. */

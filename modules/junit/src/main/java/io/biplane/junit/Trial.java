@@ -30,6 +30,7 @@ import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.expect.Threshold;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.language.ScenarioSecrets;
 import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.language.bind.LiveNames;
 import io.biplane.scenario.model.Scenario;
@@ -155,7 +156,8 @@ final class Trial {
     private Run runClusters(long seed, Part part, Optional<Path> folder) {
         ScenarioFile file = file(seed, part);
         RunHeader header = header(file, seed, part);
-        folder.ifPresent(path -> write(path.resolve("scenario.yaml"), file.expanded(seed)));
+        folder.ifPresent(path -> write(
+                path.resolve("scenario.yaml"), ScenarioSecrets.withStandIns(file.expanded(seed))));
         Iterator<Scenario> variants = header.scenarios().iterator();
         RunHeader whole = part.isWhole() ? header : header(plan.file(), seed, part);
         List<TimelineStep> written = Stream.concat(

@@ -1,5 +1,7 @@
 package io.biplane.base.redact;
 
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -7,6 +9,9 @@ import java.util.regex.Pattern;
  * supported. Query parameters are redacted also if the scheme is mistyped or missing.
  */
 public final class UriCredentials {
+    /** Stands for a credential. */
+    public static final String REDACTED = "redacted";
+
     /**
      * A query parameter such as {@code AWS_SECRET_ACCESS_KEY}. Parts of names are matched, so that
      * a misspelt name, which is an error, does not leak its value.
@@ -28,15 +33,26 @@ public final class UriCredentials {
 
     /** The text with {@code redacted} in place of each credential. */
     public static String redact(String text) {
+        return replace(text, _ -> REDACTED);
+    }
+
+    /** @param substitute maps a credential to the text that replaces it, and that text to itself */
+    public static String replace(String text, UnaryOperator<String> substitute) {
         if (!text.contains("://") && text.indexOf('?') < 0) {
             return text;
         }
-        return redactParameters(USER_INFO.matcher(text).replaceAll("$1redacted"));
+        return replaceParameters(replace(USER_INFO, text, substitute), substitute);
     }
 
     /** The same for query parameters only, in any part of a URI. */
-    public static String redactParameters(String text) {
-        String withoutPassword = PASSWORD_PARAMETER.matcher(text).replaceAll("$1redacted");
-        return PARAMETER.matcher(withoutPassword).replaceAll("$1redacted");
+    public static String replaceParameters(String text, UnaryOperator<String> substitute) {
+        return replace(PARAMETER, replace(PASSWORD_PARAMETER, text, substitute), substitute);
+    }
+
+    /** The pattern's first group precedes the credential. */
+    private static String replace(Pattern pattern, String text, UnaryOperator<String> substitute) {
+        return pattern.matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(found.group(1)
+                        + substitute.apply(text.substring(found.end(1), found.end()))));
     }
 }

@@ -224,7 +224,7 @@ public final class BlameCommand implements Callable<Integer> {
         }
         Style style = consoleFlags.style(environment);
         blame.lines().forEach(line -> environment.out().print(style.plain(line) + "\n"));
-        picture.ifPresent(path -> environment.out().print("picture  " + path + "\n"));
+        picture.ifPresent(path -> environment.print("picture " + path));
         environment.out().print("events   " + blame.replay() + "\n");
         environment.out().flush();
     }

@@ -3,6 +3,7 @@ package io.biplane.cli.command;
 import io.biplane.cli.flags.ConsoleFlags;
 import io.biplane.cli.flags.HelpFlag;
 import io.biplane.cli.flags.OutputFormat;
+import io.biplane.report.console.Style;
 import io.biplane.report.past.Comparison;
 import io.biplane.report.past.ComparisonJson;
 import io.biplane.report.past.ComparisonText;
@@ -56,8 +57,9 @@ final class CompareCommand implements Callable<Integer> {
         if (format.isJson()) {
             environment.out().print(ComparisonJson.of(comparison));
         } else {
-            ComparisonText.of(comparison, consoleFlags.style(environment))
-                    .forEach(line -> environment.out().print(line + "\n"));
+            Style style = consoleFlags.style(environment);
+            ComparisonText.of(comparison, style)
+                    .forEach(line -> environment.out().print(style.line(line) + "\n"));
         }
         return ExitCode.OK.number();
     }

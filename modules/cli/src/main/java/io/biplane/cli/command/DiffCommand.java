@@ -101,7 +101,7 @@ public final class DiffCommand implements Callable<Integer> {
                 : Side.ofFile(scenarioFlags.loadPlain(first, environment), List.of());
         Side another = Files.isDirectory(other)
                 ? Side.ofRun(other, buildId)
-                : Side.ofFile(scenarioFlags.load(other, environment), flags);
+                : Side.ofFile(scenarioFlags.load(other, environment), scenarioFlags.again());
         List<TextDifference.Line> scenarios = TextDifference.of(one.text(), another.text());
         boolean isKnown = scenarios.isEmpty() && isKnownToBeEqual(one, another);
         for (Side side : isKnown ? List.<Side>of() : List.of(one, another)) {
@@ -192,11 +192,8 @@ public final class DiffCommand implements Callable<Integer> {
             List<List<Variant>> pairs, Comparer comparer, boolean mayDifferInContent) {
         List<Parting> partings = new ArrayList<>();
         for (List<Variant> pair : pairs) {
-            environment
-                    .err()
-                    .print("biplane: running " + pair.get(0).side().name() + " and "
-                            + pair.get(1).side().name() + " until they diverge\n");
-            environment.err().flush();
+            environment.tell("running " + pair.get(0).side().name() + " and "
+                    + pair.get(1).side().name() + " until they diverge");
             comparer.compare(
                             pair.get(0),
                             pair.get(1),

@@ -152,7 +152,7 @@ final class ExplainCommand implements Callable<Integer> {
 
     private void heading(String variant) {
         if (!variant.isEmpty()) {
-            environment.out().print("=== " + variant + " ===\n");
+            environment.print("=== " + variant + " ===");
         }
     }
 
@@ -205,11 +205,10 @@ final class ExplainCommand implements Callable<Integer> {
             throw CommandFailure.usage(String.format(
                     Locale.ROOT,
                     "--at: %1$s is outside the run, which lasts from 0s to %2$.3fs; to see the"
-                            + " events of a recovery after the horizon, use: biplane replay %3$s --step"
-                            + " --from %1$s",
+                            + " events of a recovery after the horizon, use: %3$s",
                     at.orElseThrow(),
                     endNanos / 1e9,
-                    ShellWord.of(folder)));
+                    ShellWord.biplane("replay", folder, "--step", "--from", at.orElseThrow())));
         }
     }
 

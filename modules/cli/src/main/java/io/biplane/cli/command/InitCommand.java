@@ -78,9 +78,9 @@ final class InitCommand implements Callable<Integer> {
         }
         environment
                 .out()
-                .print("Wrote " + file + starter.summary() + ".\n  check  biplane lint "
-                        + ShellWord.of(file) + "\n  run    biplane run " + ShellWord.of(file)
-                        + "\n");
+                .print("Wrote " + Visible.line(file + starter.summary()) + ".\n  check  "
+                        + ShellWord.biplane("lint", file) + "\n  run    "
+                        + ShellWord.biplane("run", file) + "\n");
         return ExitCode.OK;
     }
 

@@ -1,5 +1,6 @@
 package io.biplane.cli.command;
 
+import io.biplane.checker.history.Visible;
 import io.biplane.cli.flags.ConsoleFlags;
 import io.biplane.cli.flags.HelpFlag;
 import io.biplane.cli.flags.OutputFormat;
@@ -175,7 +176,7 @@ final class LintCommand implements Callable<Integer> {
                 .print(
                         expanded
                                 ? file.expanded(file.seed())
-                                : file.file() + ": ok, "
+                                : Visible.line(file.file()) + ": ok, "
                                         + file.scenarios(file.seed()).size() + " variant(s), "
                                         + new CostCheck(file.scenarios(file.seed())).text() + "\n");
     }

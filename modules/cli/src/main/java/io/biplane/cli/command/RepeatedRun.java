@@ -80,8 +80,7 @@ final class RepeatedRun {
     }
 
     void say(String text) {
-        environment.err().print("biplane: " + text + "\n");
-        environment.err().flush();
+        environment.tell(text);
     }
 
     private RunResult repeat(RunHeader header, Following following, Optional<String> messagesOf)

@@ -95,8 +95,7 @@ final class ScenarioRunner {
         return run(
                 past.file(),
                 past.line().overrides(),
-                (header, folder) ->
-                        "biplane replay " + ShellWord.of(folder.path().toString()));
+                (header, folder) -> ShellWord.biplane("replay", folder.path()));
     }
 
     private RunResult run(
@@ -231,13 +230,13 @@ final class ScenarioRunner {
                         + CommandFailure.remedyIfOutOfMemory(crash)
                                 .map(remedy -> "\n  fix      " + remedy)
                                 .orElse(""),
-                "  scenario " + header.file() + variant,
+                "  scenario " + Visible.line(header.file()) + variant,
                 "  seed     " + header.first().seed(),
                 "  time     " + crash.place(),
                 "  build    " + header.buildId(),
                 "  log      " + folder.path().resolve("biplane.log"),
                 "  replay   " + header.replayCommand(),
-                "  explain  biplane explain " + folder.path());
+                "  explain  " + ShellWord.biplane("explain", folder.path()));
     }
 
     private void writeReports(RunResult result, RunFolder folder) throws IOException {
@@ -268,7 +267,7 @@ final class ScenarioRunner {
             }
             summary.end(result, report, replay, wallNanos);
             if (result.stops().contains(CheckResult.Kind.INVARIANT) || hasBrokenPromise(result)) {
-                console.line("  explain biplane explain " + folder.path());
+                console.line("  explain " + ShellWord.biplane("explain", folder.path()));
             }
         }
         if (consoleFlags.isAnnotating()) {

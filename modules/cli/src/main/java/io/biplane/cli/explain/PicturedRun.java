@@ -234,8 +234,7 @@ public final class PicturedRun {
     }
 
     private void say(String text) {
-        environment.err().print("biplane: " + text + "\n");
-        environment.err().flush();
+        environment.tell(text);
     }
 
     private RunResult first(int variant, CauseLog log) throws IOException {

@@ -34,7 +34,7 @@ public final class Problems {
 
     /** Prints notes to standard error. */
     public static void printNotes(List<Note> notes, CliEnvironment environment) {
-        notes.forEach(note -> environment.err().print(Visible.lines(note.render()) + "\n"));
+        notes.forEach(note -> environment.err().print(Visible.line(note.render()) + "\n"));
         environment.err().flush();
     }
 

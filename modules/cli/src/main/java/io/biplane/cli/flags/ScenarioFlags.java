@@ -14,6 +14,7 @@ import io.biplane.scenario.model.Scenario;
 import io.biplane.search.process.CliEnvironment;
 import io.biplane.search.process.CommandFailure;
 import io.biplane.search.process.ExitCode;
+import io.biplane.sql.parse.Secrets;
 
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 
 /** Values that go before the scenario file's own. */
 public final class ScenarioFlags {
@@ -105,6 +107,9 @@ public final class ScenarioFlags {
                     + " time. biplane swarm uses this to revisit runs that reached new coverage.")
     private String drawsOf = "";
 
+    /** The {@link #settings} with stand-ins for their secrets, once a file is loaded. */
+    private Optional<List<String>> settingsWithStandIns = Optional.empty();
+
     /**
      * Those that {@link #arguments} has given.
      *
@@ -130,7 +135,10 @@ public final class ScenarioFlags {
      * @throws CommandFailure when a flag would change it
      */
     public void refuseFor(Path past) {
-        List<String> flags = new ArrayList<>(again());
+        List<String> flags = given().stream()
+                .map(flag ->
+                        ShellWord.command(flag.stream().map(Secrets::redactText).toList()))
+                .collect(Collectors.toCollection(ArrayList::new));
         seed.ifPresent(number -> flags.add(0, "--seed " + number));
         if (!flags.isEmpty()) {
             throw CommandFailure.usage(String.join(" ", flags) + " changes a file, and " + past
@@ -148,11 +156,30 @@ public final class ScenarioFlags {
         settings.add(path + "=" + value);
     }
 
-    /** Loads a file with these flags over it. */
+    /** Loads a file with these flags over it, and with stand-ins for the secrets of both. */
     public ScenarioFile load(Path file, CliEnvironment environment) throws InvalidScenario {
         Source source = over -> ScenarioFile.load(file, over);
         ScenarioFile read = read(file, () -> source.with(overrides(source, environment)));
+        noteStandIns(read);
         return swarmed(read);
+    }
+
+    /** All files of a command share its flags, so they must agree on the stand-ins. */
+    private void noteStandIns(ScenarioFile loaded) {
+        List<String> shown = new ArrayList<>(settings);
+        List<Overrides.Setting> all = loaded.overrides().settings();
+        List<Overrides.Setting> set =
+                all.stream().filter(one -> one.flag().startsWith("--set ")).toList();
+        for (int i = 0; i < shown.size(); i++) {
+            if (!shown.get(i).strip().endsWith(set.get(i).value())) {
+                shown.set(i, set.get(i).path() + "=" + set.get(i).value());
+            }
+        }
+        if (!settingsWithStandIns.orElse(shown).equals(shown)) {
+            throw CommandFailure.usage("--set repeats a secret of " + loaded.file()
+                    + " or of an earlier file; run these files one at a time");
+        }
+        settingsWithStandIns = Optional.of(shown);
     }
 
     private ScenarioFile swarmed(ScenarioFile read) throws InvalidScenario {
@@ -223,7 +250,7 @@ public final class ScenarioFlags {
         try {
             ScenarioFile read = reading.read();
             OwnClass.require(read);
-            return read;
+            return read.withStandIns();
         } catch (IOException unreadable) {
             throw CommandFailure.of("cannot read the scenario", unreadable);
         }
@@ -330,12 +357,12 @@ public final class ScenarioFlags {
         return all;
     }
 
-    /** The flags as they have to be typed again, seed apart. */
+    /**
+     * The flags as they have to be typed again, seed apart. They have secrets until a file is
+     * loaded.
+     */
     public List<String> again() {
-        return given().stream()
-                .map(flag ->
-                        flag.get(0) + (flag.size() == 1 ? "" : " " + ShellWord.of(flag.get(1))))
-                .toList();
+        return given().stream().map(ShellWord::command).toList();
     }
 
     /** The same as another process takes them: flags and values apart, without quotes. */
@@ -362,7 +389,9 @@ public final class ScenarioFlags {
         if (!drawsOf.isEmpty()) {
             given.add(List.of("--draws-of", drawsOf));
         }
-        settings.forEach(setting -> given.add(List.of("--set", setting)));
+        settingsWithStandIns
+                .orElse(settings)
+                .forEach(setting -> given.add(List.of("--set", setting)));
         return given;
     }
 

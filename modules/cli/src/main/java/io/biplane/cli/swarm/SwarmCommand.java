@@ -162,10 +162,8 @@ public final class SwarmCommand implements Callable<Integer> {
             try {
                 file.scenarios(seed);
             } catch (InvalidScenario drawn) {
-                environment
-                        .err()
-                        .print("biplane: " + file.file() + " with seed " + seed
-                                + " chooses an impossible value; nothing was run\n");
+                environment.tell(file.file() + " with seed " + seed
+                        + " chooses an impossible value; nothing was run");
                 throw drawn;
             }
         }

@@ -18,6 +18,7 @@ import io.biplane.search.process.Interruption;
 import io.biplane.search.seeds.SeedList;
 import io.biplane.search.store.RunFolder;
 import io.biplane.search.swarm.Visitors;
+import io.biplane.sql.parse.Secrets;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -114,10 +115,15 @@ public final class SweepCommand implements Callable<Integer> {
         List<SweepRuns.Value> values = new ArrayList<>();
         for (String value : key.values()) {
             try {
-                values.add(load(key.path(), value, seedList));
+                SweepRuns.Value loaded = load(key.path(), value, seedList);
+                if (values.stream().anyMatch(other -> other.text().equals(loaded.text()))) {
+                    throw CommandFailure.usage("--vary: two values differ only in a secret that"
+                            + " nothing else uses, so they give the same run; leave one out");
+                }
+                values.add(loaded);
             } catch (InvalidScenario invalid) {
                 environment.tell("nothing was run: " + file + " is invalid with " + key.path() + "="
-                        + value);
+                        + Secrets.redactText(value));
                 return Problems.refuse(invalid, environment, consoleFlags).number();
             }
         }
@@ -142,7 +148,8 @@ public final class SweepCommand implements Callable<Integer> {
         for (long seed : seedList.seeds()) {
             loaded.scenarios(seed);
         }
-        return new SweepRuns.Value(value, loaded, flags);
+        String set = flags.arguments().getLast();
+        return new SweepRuns.Value(set.substring(set.indexOf('=') + 1), loaded, flags);
     }
 
     private ExitCode run(SweepRuns runs, ScenarioFile first) throws InterruptedException {

@@ -4,6 +4,7 @@ import io.biplane.checker.history.Visible;
 import io.biplane.gateway.live.Endpoints;
 import io.biplane.gateway.live.Ports;
 import io.biplane.gateway.recording.SessionPlan;
+import io.biplane.runner.api.ShellWord;
 import io.biplane.runner.live.DemoRequest;
 import io.biplane.scenario.lesson.Lesson;
 import io.biplane.scenario.model.ClusterSpec;
@@ -149,14 +150,18 @@ final class Banner {
             List<NodeSpec> nodes,
             boolean hasRegions) {
         Ports ports = own.ports();
-        text.append("#   (lb)  psql \"" + urls.balanced(ports, virtualCluster) + "\"\n");
+        text.append("#   (lb)  " + psql(urls.balanced(ports, virtualCluster)));
         own.sockets()
-                .ifPresent(folder -> text.append("#   (unix) psql \""
-                        + urls.local(folder, ports.balanced(), virtualCluster) + "\"\n"));
+                .ifPresent(folder -> text.append("#   (unix) "
+                        + psql(urls.local(folder, ports.balanced(), virtualCluster))));
         for (NodeSpec node : nodes) {
-            text.append("#   (" + node.name() + (hasRegions ? ", " + node.region() : "")
-                    + ")  psql \"" + urls.of(ports.of(node.name()), virtualCluster) + "\"\n");
+            text.append("#   (" + node.name() + (hasRegions ? ", " + node.region() : "") + ")  "
+                    + psql(urls.of(ports.of(node.name()), virtualCluster)));
         }
+    }
+
+    private static String psql(String url) {
+        return "psql " + ShellWord.quoted(url) + "\n";
     }
 
     private void addStream(StringBuilder text) {

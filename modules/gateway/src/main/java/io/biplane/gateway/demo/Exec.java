@@ -122,7 +122,7 @@ final class Exec {
             reportUnfired(session.unfiredFaults());
         }
         if (session.isRecorded()) {
-            print("to repeat this session: biplane replay " + ShellWord.of(request.recording()));
+            print("to repeat this session: " + ShellWord.biplane("replay", request.recording()));
         }
         prompt.rethrow();
         return code;

@@ -1,7 +1,9 @@
 package io.biplane.gateway.secret;
 
 import io.biplane.gateway.console.Console;
+import io.biplane.scenario.language.ScenarioSecrets;
 import io.biplane.scenario.source.YamlSecrets;
+import io.biplane.sql.parse.SecretNumbering;
 import io.biplane.sql.parse.Secrets;
 import io.biplane.sql.user.ScramVerifier;
 
@@ -14,12 +16,6 @@ import java.util.regex.Pattern;
  */
 public final class Passwords {
     private static final Pattern FAULT = Pattern.compile("\\s*\\\\fault\\s");
-
-    /** A top-level key of a scenario in block style, with all that is below it. */
-    private static final Pattern SECTION =
-            Pattern.compile("(?m)^(?:clusters|timeline):.*+(?:\\n[ -].*+)*+");
-
-    private static final Pattern BEFORE_ITEM = Pattern.compile("(?m)^(?= *- )");
 
     private Passwords() {}
 
@@ -36,15 +32,18 @@ public final class Passwords {
                 + replaceInSql(typed.substring(start), standIns).sql();
     }
 
-    /** The steps and settings of a scenario in block style. */
+    /** A scenario with its SQL files. Compared values must stay distinct, so none is masked. */
     public static String replaceInScenario(String scenario, StandIns standIns) {
-        return SECTION.matcher(scenario).replaceAll(section -> {
-            StringBuilder replaced = new StringBuilder();
-            BEFORE_ITEM
-                    .splitAsStream(section.group())
-                    .forEach(step -> replaced.append(replaceInStep(step, standIns)));
-            return Matcher.quoteReplacement(replaced.toString());
-        });
+        SecretNumbering numbering = new SecretNumbering();
+        numbering.begin("", scenario);
+        Secrets.Substitutes numbers = numbering.substitutes();
+        return ScenarioSecrets.replace(
+                scenario,
+                new Secrets.Substitutes(
+                        Passwords::verifier,
+                        standIns::of,
+                        numbers.setting(),
+                        numbers.credential()));
     }
 
     private static String replaceInStep(String yaml, StandIns standIns) {
@@ -52,7 +51,7 @@ public final class Passwords {
     }
 
     static Secrets.Replaced replaceInSql(String sql, StandIns standIns) {
-        return Secrets.replace(sql, Passwords::verifier, standIns::of);
+        return Secrets.replace(sql, Secrets.Substitutes.masking(Passwords::verifier, standIns::of));
     }
 
     /** The server rejects an empty password, and stores a verifier as it is. */

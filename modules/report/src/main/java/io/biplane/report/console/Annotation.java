@@ -1,5 +1,6 @@
 package io.biplane.report.console;
 
+import io.biplane.checker.history.Visible;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 
@@ -23,7 +24,7 @@ public record Annotation(SourcePosition position, String message) {
     }
 
     private static String data(String text) {
-        return text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A");
+        return Visible.lines(text.replace("%", "%25").replace("\r", "%0D")).replace("\n", "%0A");
     }
 
     private static String property(String text) {

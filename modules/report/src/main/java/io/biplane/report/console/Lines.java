@@ -10,11 +10,13 @@ import java.util.Optional;
 final class Lines {
     private static final String WIPE = "\r\u001b[2K";
 
+    private final Style style;
     private final PrintStream out;
     private final Optional<PrintStream> terminal;
     private boolean isProgressShown;
 
-    Lines(PrintStream out, Optional<PrintStream> terminal) {
+    Lines(PrintStream out, Optional<PrintStream> terminal, Style style) {
+        this.style = style;
         this.out = out;
         this.terminal = terminal;
     }
@@ -25,19 +27,19 @@ final class Lines {
         isProgressShown = true;
     }
 
-    /** Wipes the line of progress first. */
+    /** Wipes the line of progress first. A user's value in the text cannot begin another line. */
     void print(String text) {
         if (isProgressShown) {
             draw("");
             isProgressShown = false;
         }
-        out.print(text + "\n");
+        out.print(style.line(text) + "\n");
         out.flush();
     }
 
     private void draw(String text) {
         terminal.ifPresent(screen -> {
-            screen.print(WIPE + text);
+            screen.print(WIPE + style.line(text));
             screen.flush();
         });
     }

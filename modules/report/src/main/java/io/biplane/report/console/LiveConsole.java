@@ -87,7 +87,7 @@ public final class LiveConsole implements RunObserver {
 
     /** A console that prints to {@code out}. */
     public LiveConsole(PrintStream out, Options options) {
-        this.lines = new Lines(out, options.progress());
+        this.lines = new Lines(out, options.progress(), options.style());
         this.options = options;
     }
 

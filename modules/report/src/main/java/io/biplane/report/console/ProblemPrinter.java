@@ -1,5 +1,6 @@
 package io.biplane.report.console;
 
+import io.biplane.checker.history.Visible;
 import io.biplane.scenario.source.Problem;
 
 import java.util.List;
@@ -13,8 +14,8 @@ public final class ProblemPrinter {
     public static void print(List<Problem> problems, Style style, Consumer<String> out) {
         for (Problem problem : problems) {
             String text = problem.render();
-            int end = text.indexOf('\n');
-            out.accept(style.bad(style.plain(text.substring(0, end))));
+            int end = (problem.position() + ": " + problem.message()).length();
+            out.accept(style.bad(style.plain(Visible.line(text.substring(0, end)))));
             out.accept(style.plain(text.substring(end + 1)));
         }
         out.accept(problems.size() + (problems.size() == 1 ? " problem" : " problems"));

@@ -4,6 +4,10 @@ import io.biplane.checker.history.Visible;
 import io.biplane.runner.api.RunVerdict;
 import io.biplane.testbed.result.Outcome;
 
+import java.util.Arrays;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
 /**
  * How text is marked.
  *
@@ -12,6 +16,8 @@ import io.biplane.testbed.result.Outcome;
  */
 public record Style(boolean colour, boolean unicode) {
     private static final String RESET = "\u001b[0m";
+
+    private static final Pattern INK = Pattern.compile("\u001b\\[(?:[012]|3[123])m");
 
     /** Escape codes. */
     private enum Ink {
@@ -63,7 +69,16 @@ public record Style(boolean colour, boolean unicode) {
 
     /** What matters least. */
     public String dim(String text) {
-        return ink(Ink.DIM, text);
+        return ink(Ink.DIM, Visible.lines(text));
+    }
+
+    /** One line of output with all control characters spelled out, except this style's colours. */
+    public String line(String styled) {
+        return colour
+                ? Arrays.stream(INK.splitWithDelimiters(styled, -1))
+                        .map(part -> INK.matcher(part).matches() ? part : Visible.line(part))
+                        .collect(Collectors.joining())
+                : Visible.line(styled);
     }
 
     /**

@@ -34,7 +34,7 @@ public final class SwarmConsole {
 
     /** A console for results on {@code out}, and rows of progress on {@code log}. */
     public SwarmConsole(PrintStream out, PrintStream log, LiveConsole.Options options) {
-        this.lines = new Lines(out, options.progress());
+        this.lines = new Lines(out, options.progress(), options.style());
         this.log = log;
         this.options = options;
     }
@@ -100,7 +100,7 @@ public final class SwarmConsole {
         swarm.diverged().stream()
                 .filter(run -> run.verdict() != SwarmRun.Verdict.BROKEN)
                 .forEach(run -> line("    " + options.style().bad("DIVERGED in another process: ")
-                        + options.style().plain(swarm.file(run).replayCommand(run))));
+                        + swarm.file(run).replayCommand(run)));
         block("FAULTS that took effect");
         line("    "
                 + swarm.faults().entrySet().stream()
@@ -176,7 +176,7 @@ public final class SwarmConsole {
                         + options.style()
                                 .plain("also failed, in " + count + ": "
                                         + FailureWords.of(failure, runs))));
-        line("        " + options.style().plain(swarm.file(first).replayCommand(first)));
+        line("        " + swarm.file(first).replayCommand(first));
     }
 
     private void named(String title, List<String> names) {
@@ -216,12 +216,12 @@ public final class SwarmConsole {
         report.ifPresent(path -> line("  report  " + options.style().plain(path)));
         swarm.failures().values().stream().findFirst().ifPresent(runs -> {
             Swarm.File file = swarm.file(runs.get(0));
-            line("  replay  " + options.style().plain(file.replayCommand(runs.get(0))));
-            line("  shrink  " + options.style().plain(file.command("shrink", runs.get(0))));
+            line("  replay  " + file.replayCommand(runs.get(0)));
+            line("  shrink  " + file.command("shrink", runs.get(0)));
         });
         if (swarm.failures().isEmpty() && !swarm.diverged().isEmpty()) {
             SwarmRun run = swarm.diverged().get(0);
-            line("  replay  " + options.style().plain(swarm.file(run).replayCommand(run)));
+            line("  replay  " + swarm.file(run).replayCommand(run));
         }
     }
 

@@ -36,7 +36,7 @@ public final class SweepConsole {
      * did not pass are printed.
      */
     public SweepConsole(PrintStream out, LiveConsole.Options options) {
-        this.lines = new Lines(out, options.progress());
+        this.lines = new Lines(out, options.progress(), options.style());
         this.options = options;
     }
 
@@ -244,7 +244,7 @@ public final class SweepConsole {
         worst.ifPresent(run -> {
             line("  worst   seed " + run.seed() + ", " + run.ending()
                     + options.style().plain(outage(run)));
-            line("  replay  " + options.style().plain(sweep.replayCommand(run.seed())));
+            line("  replay  " + sweep.replayCommand(run.seed()));
         });
     }
 

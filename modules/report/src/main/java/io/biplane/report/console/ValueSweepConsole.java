@@ -25,7 +25,7 @@ public final class ValueSweepConsole {
 
     /** @param progress a terminal for the progress line */
     public ValueSweepConsole(PrintStream out, Optional<PrintStream> progress, Style style) {
-        this.lines = new Lines(out, progress);
+        this.lines = new Lines(out, progress, style);
         this.style = style;
     }
 
@@ -44,15 +44,15 @@ public final class ValueSweepConsole {
 
     /** Prints the result. */
     public void summary(ValueSweep sweep, Optional<String> page, long wallNanos) {
-        lines.print("\n" + style.plain(sweep.answer()) + "\n\n" + style.heading("VALUES"));
+        paragraph(style.plain(sweep.answer()));
+        paragraph(style.heading("VALUES"));
         ValueTable.Column values = ValueTable.values(sweep);
         table(
                 List.of(values, ValueTable.passed(sweep), ValueTable.failures(sweep)),
                 row -> style.sign(outcome(sweep.points().get(row))) + " ");
         List<ValueTable.Column> metrics = ValueTable.metrics(sweep);
         if (!metrics.isEmpty()) {
-            lines.print("\n" + style.heading("METRICS")
-                    + "   median (minimum to maximum) over the seeds");
+            paragraph(style.heading("METRICS") + "   median (minimum to maximum) over the seeds");
         }
         List<ValueTable.Column> part = new ArrayList<>(List.of(values));
         for (ValueTable.Column column : metrics) {
@@ -67,16 +67,21 @@ public final class ValueSweepConsole {
         if (!metrics.isEmpty()) {
             table(part, _ -> "");
         }
-        lines.print("\n  " + style.verdict(sweep.verdict())
+        paragraph("  " + style.verdict(sweep.verdict())
                 + Rows.format("   in %.1fs wall", wallNanos / 1e9));
         page.ifPresent(path -> lines.print(style.plain("  report  " + path)));
         sweep.points().stream()
                 .filter(point -> point.failure().isPresent())
                 .min(Comparator.comparing(point -> point.failure().orElseThrow().kind()))
-                .ifPresent(point -> lines.print(style.plain("  replay  "
+                .ifPresent(point -> lines.print("  replay  "
                         + point.runs()
                                 .replayCommand(
-                                        point.runs().worst().map(SeedRun::seed).orElseThrow()))));
+                                        point.runs().worst().map(SeedRun::seed).orElseThrow())));
+    }
+
+    private void paragraph(String text) {
+        lines.print("");
+        lines.print(text);
     }
 
     private static Outcome outcome(ValueSweep.Point point) {

@@ -39,11 +39,13 @@ final class NextSteps {
     }
 
     private void write() {
-        String replay = result.header().replayCommand();
-        html.heading("next", "What to do next").raw("<ul>\n");
-        command("Replay this run", replay);
+        html.heading("next", "What to do next");
         if (result.header().driver().isEmpty()) {
-            commandsOfTheFile(replay);
+            html.raw("<p>Run these commands in this page's folder.</p>\n<ul>\n");
+            commandsOfTheFolder();
+        } else {
+            html.raw("<ul>\n");
+            command("Replay this run", result.header().replayCommand());
         }
         for (VariantResult variant : result.variants()) {
             files(variant);
@@ -51,16 +53,26 @@ final class NextSteps {
         html.raw("</ul>\n");
     }
 
-    /** What the command can do with a run that its file describes. */
-    private void commandsOfTheFile(String replay) {
+    /** They name only the folder's own files, since the folder may be moved. */
+    private void commandsOfTheFolder() {
+        String replay = ShellWord.biplane("replay", ".");
+        command("Replay this run", replay);
         moment().ifPresent(at -> commandsOfTheMoment(replay, at));
-        command("Run the scenario with another seed", otherSeed());
-        if (result.variants().stream()
-                .anyMatch(variant -> variant.course().faults().size() > 1)) {
-            command(
-                    "Show the messages around another step (run it in this page's folder)",
-                    "biplane report . --format svg --messages STEP");
-        }
+        command(
+                "Run the same steps with another seed",
+                ShellWord.biplane(
+                        "run",
+                        "scenario.yaml",
+                        "--seed",
+                        result.header().first().seed() + 1));
+        result.variants().stream()
+                .limit(1)
+                .flatMap(variant -> variant.course().faults().stream().skip(1))
+                .findFirst()
+                .ifPresent(next -> command(
+                        "Show the messages around the next step",
+                        ShellWord.biplane(
+                                "report", ".", "--format", "svg", "--messages", next.step())));
     }
 
     private void commandsOfTheMoment(String replay, Moment moment) {
@@ -73,12 +85,10 @@ final class NextSteps {
         // Earlier it had not begun.
         long untilMillis = (atNanos + MILLISECOND_NANOS - 1) / MILLISECOND_NANOS;
         if (atNanos > endNanos) {
-            command(
-                    "Explain what led to the failure (run it in this page's folder)",
-                    "biplane explain .");
+            command("Explain what led to the failure", "biplane explain .");
         } else {
             command(
-                    "Explain what was wrong " + moment.words() + " (run it in this page's folder)",
+                    "Explain what was wrong " + moment.words(),
                     "biplane explain . --at "
                             + seconds(Math.min(
                                     untilMillis,
@@ -101,14 +111,6 @@ final class NextSteps {
 
     private void command(String words, String command) {
         html.raw("<li>").words(words).raw(": ").element("code", "", command).raw("</li>\n");
-    }
-
-    private String otherSeed() {
-        StringBuilder command = new StringBuilder("biplane run ")
-                .append(ShellWord.of(result.header().file()));
-        command.append(" --seed ").append(result.header().first().seed() + 1);
-        result.header().overrides().forEach(flag -> command.append(' ').append(flag));
-        return command.toString();
     }
 
     /**

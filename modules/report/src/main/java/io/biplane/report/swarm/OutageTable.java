@@ -38,7 +38,7 @@ final class OutageTable {
             if (phase.longestNanos() > 0) {
                 html.append(String.format(Locale.ROOT, "%.3f s", phase.longestNanos() / 1e9));
                 html.append("</td><td><code>");
-                html.append(Svg.escape(swarm.file(phase.longest()).replayCommand(phase.longest())));
+                html.append(Svg.escape(SwarmFiles.replayCommand(swarm, phase.longest())));
                 html.append("</code>");
             } else {
                 html.append("none</td><td>");

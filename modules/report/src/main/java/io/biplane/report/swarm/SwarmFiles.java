@@ -77,6 +77,13 @@ public final class SwarmFiles {
                 + ".</p>\n";
     }
 
+    /** For the page. It names the folder's copy of the file, since the folder may be moved. */
+    static String replayCommand(Swarm swarm, SwarmRun run) {
+        Swarm.File file = swarm.file(run);
+        String copy = folderOf(swarm, swarm.files().indexOf(file)) + "/" + SweepFiles.SOURCE;
+        return new Swarm.File(file.header().copiedTo(copy)).replayCommand(run);
+    }
+
     /** Folder with a file's distributions; files of one name are told apart by their number. */
     static String folderOf(Swarm swarm, int index) {
         return (index + 1) + "-" + swarm.files().get(index).header().first().name();

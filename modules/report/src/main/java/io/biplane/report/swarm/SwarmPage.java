@@ -73,11 +73,14 @@ final class SwarmPage {
         html.append("</p>\n");
         if (!missed.isEmpty()) {
             html.append("<p>Too little coverage:</p><ul>");
-            missed.forEach(
-                    floor -> html.append("<li>").append(Svg.escape(floor)).append("</li>"));
+            missed.forEach(floor -> html.append("<li>")
+                    .append(Svg.escape(withOwnCommands(floor)))
+                    .append("</li>"));
             html.append("</ul>\n");
         }
-        html.append("<p class=\"meta\">seeds ").append(swarm.seeds()).append(" · build ");
+        html.append("<p class=\"meta\">Run the commands in this page's folder.<br>seeds ")
+                .append(swarm.seeds())
+                .append(" · build ");
         html.append(Svg.escape(swarm.files().get(0).header().buildId()));
         html.append(
                 " · <a href=\"results.jsonl\">every run</a> · <a href=\"seeds.tsv\">as a table");
@@ -155,9 +158,18 @@ final class SwarmPage {
         };
     }
 
+    private String withOwnCommands(String text) {
+        return swarm.runs().stream()
+                .filter(run -> text.endsWith(swarm.file(run).replayCommand(run)))
+                .findFirst()
+                .map(run -> text.replace(
+                        swarm.file(run).replayCommand(run), SwarmFiles.replayCommand(swarm, run)))
+                .orElse(text);
+    }
+
     private void command(SwarmRun run) {
         html.append("<code>");
-        html.append(Svg.escape(swarm.file(run).replayCommand(run))).append("</code>");
+        html.append(Svg.escape(SwarmFiles.replayCommand(swarm, run))).append("</code>");
     }
 
     private void verdicts() {

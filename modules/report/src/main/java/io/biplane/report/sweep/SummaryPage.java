@@ -101,8 +101,10 @@ final class SummaryPage {
         html.append(" · <a href=\"seeds.tsv\">every value of every seed</a> · ");
         html.append("<a href=\"summary.json\">these figures as JSON</a>");
         sweep.worst().ifPresent(run -> {
-            html.append("<br>worst seed ").append(run.seed()).append(", replay with: ");
-            html.append("<code>").append(Svg.escape(sweep.replayCommand(run.seed())));
+            html.append("<br>worst seed ")
+                    .append(run.seed())
+                    .append(", replay in this page's folder with: ");
+            html.append("<code>").append(Svg.escape(replayCommand(run)));
             html.append("</code>");
         });
         html.append("</p>\n");
@@ -202,6 +204,12 @@ final class SummaryPage {
         html.append(over.isEven() ? "" : over.worst().seed()).append("</td>");
     }
 
+    /** It names the folder's copy of the file, since the folder may be moved. */
+    private String replayCommand(SeedRun run) {
+        return sweep.header().copiedTo(SweepFiles.SOURCE).command("replay", run.seed())
+                + sweep.flagsOf(run.seed());
+    }
+
     private void notPassed() {
         List<SeedRun> runs = sweep.runs().stream()
                 .filter(run -> run.ending() != SeedRun.Ending.PASSED)
@@ -211,11 +219,11 @@ final class SummaryPage {
         }
         html.append(
                 "<h2>Runs that did not pass</h2>\n<div class=\"wide\"><table><tr><th class=\"n\">seed");
-        html.append("</th><th>verdict</th><th>replay command</th></tr>\n");
+        html.append("</th><th>verdict</th><th>replay command, for this page's folder</th></tr>\n");
         for (SeedRun run : runs.subList(0, Math.min(LISTED_MAX, runs.size()))) {
             html.append("<tr><td class=\"n\">").append(run.seed()).append("</td><td>");
             html.append(run.ending()).append(' ').append(Svg.escape(run.crash()));
-            html.append("</td><td><code>").append(Svg.escape(sweep.replayCommand(run.seed())));
+            html.append("</td><td><code>").append(Svg.escape(replayCommand(run)));
             html.append("</code></td></tr>\n");
         }
         html.append("</table></div>\n");

@@ -45,12 +45,17 @@ public record RunHeader(
 
     /** What to type to do something with this file, changed as it was, and a seed. */
     public String command(String verb, long seed) {
-        return "biplane " + verb + " " + ShellWord.of(file) + " --seed " + seed + flags();
+        return ShellWord.biplane(verb, file, "--seed", seed) + flags();
     }
 
     /** The {@link #overrides} as they end a command, each behind a space. */
     public String flags() {
         return overrides.stream().map(flag -> " " + flag).collect(Collectors.joining());
+    }
+
+    /** The same run, whose commands name a copy of its file. */
+    public RunHeader copiedTo(String copy) {
+        return new RunHeader(scenarios, copy, buildId, overrides, driver);
     }
 
     /** The same run with one of its variants alone. */

@@ -52,13 +52,17 @@ final class FlagValues {
      * it is.
      */
     private static Tree value(String text, SourcePosition position, ReadContext context) {
-        if (!text.matches("(?s)[\\[{\"'].*")) {
+        if (!isYaml(text)) {
             return new Tree.Scalar(text, true, position);
         }
         List<Problem> syntax = new ArrayList<>();
         Optional<Tree> read = TreeReader.read(position.file(), text, syntax);
         syntax.forEach(context::report);
         return read.orElse(new Tree.Broken(position));
+    }
+
+    static boolean isYaml(String value) {
+        return value.matches("(?s)[\\[{\"'].*");
     }
 
     /**

@@ -5,6 +5,7 @@ import io.biplane.scenario.source.SourcePosition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.BinaryOperator;
 
 /**
  * Values from outside that go before those of the file.
@@ -39,6 +40,21 @@ public record Overrides(OptionalLong seed, List<Setting> settings) {
         List<Setting> more = new ArrayList<>(settings);
         more.add(new Setting(path, value, flag));
         return new Overrides(seed, more);
+    }
+
+    /**
+     * These with each path and value mapped to a value. A changed one is named by its path alone.
+     */
+    Overrides withValues(BinaryOperator<String> change) {
+        List<Setting> changed = new ArrayList<>();
+        for (Setting old : settings) {
+            String value = change.apply(old.path(), old.value());
+            changed.add(
+                    value.equals(old.value())
+                            ? old
+                            : new Setting(old.path(), value, "--set " + old.path()));
+        }
+        return new Overrides(seed, changed);
     }
 
     /** These with another seed. */

@@ -16,6 +16,7 @@ import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.source.Note;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
+import io.biplane.sql.parse.SecretNumbering;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -44,6 +45,7 @@ public final class ScenarioFile {
 
     private final String file;
     private final String text;
+    private final Overrides overrides;
     private final Tree tree;
     private final long seed;
     private final List<Variants.Of> variants;
@@ -66,12 +68,14 @@ public final class ScenarioFile {
     private ScenarioFile(
             String file,
             String text,
+            Overrides overrides,
             Tree tree,
             long seed,
             List<Variants.Of> variants,
             Optional<Drawing> drawing) {
         this.file = file;
         this.text = text;
+        this.overrides = overrides;
         this.tree = tree;
         this.seed = seed;
         this.variants = variants;
@@ -122,7 +126,7 @@ public final class ScenarioFile {
      */
     public static ScenarioFile parse(String file, String source, String text, Overrides overrides)
             throws InvalidScenario {
-        return parse(file, source, text, overrides, Optional.empty());
+        return parse(file, source, text, overrides, Optional.empty(), UnaryOperator.identity());
     }
 
     /**
@@ -134,14 +138,19 @@ public final class ScenarioFile {
      */
     public static ScenarioFile parseAt(Path path, String file, String text, Overrides overrides)
             throws InvalidScenario {
-        return parse(file, file, text, overrides, Optional.of(path));
+        return parse(file, file, text, overrides, Optional.of(path), UnaryOperator.identity());
     }
 
     private static ScenarioFile parse(
-            String file, String source, String text, Overrides overrides, Optional<Path> onDisk)
+            String file,
+            String source,
+            String text,
+            Overrides overrides,
+            Optional<Path> onDisk,
+            UnaryOperator<Tree> placed)
             throws InvalidScenario {
         List<Problem> syntax = new ArrayList<>();
-        Optional<Tree> read = TreeReader.read(source, text, syntax);
+        Optional<Tree> read = TreeReader.read(source, text, syntax).map(placed);
         if (read.isEmpty()) {
             throw new InvalidScenario(syntax);
         }
@@ -159,7 +168,7 @@ public final class ScenarioFile {
             variants.replaceAll(one -> new Variants.Of(one.variant(), folder.addTo(one.tree())));
         }
         ScenarioFile scenarioFile =
-                new ScenarioFile(file, whole, tree, seed, variants, Optional.empty());
+                new ScenarioFile(file, whole, overrides, tree, seed, variants, Optional.empty());
         Set<Problem> problems = new LinkedHashSet<>(syntax);
         problems.addAll(context.problems());
         scenarioFile.notes.addAll(context.notes());
@@ -196,6 +205,36 @@ public final class ScenarioFile {
                     .toList());
         }
         return scenarioFile;
+    }
+
+    /**
+     * The file as it was read, with a stand-in for each secret of its text and its overrides. A run
+     * of it stores no secret, and whatever it stores gives the same run.
+     *
+     * <p>The secrets of the text are numbered first. So the new overrides give the same scenario
+     * with the old text as with the new one.
+     */
+    public ScenarioFile withStandIns() throws InvalidScenario {
+        SecretNumbering numbering = new SecretNumbering();
+        ScenarioSecrets secrets = new ScenarioSecrets(text, tree, numbering.substitutes());
+        numbering.begin("", text);
+        String newText = secrets.inFile(text);
+        numbering.begin("f", overrides.settings().toString());
+        Overrides newOverrides = overrides.withValues(secrets::inFlag);
+        return newText.equals(text) && newOverrides.equals(overrides)
+                ? this
+                : parse(
+                        file,
+                        file,
+                        newText,
+                        newOverrides,
+                        Optional.empty(),
+                        read -> SqlFolder.withPositionsOf(tree, read));
+    }
+
+    /** The values from outside that were laid over the text. */
+    public Overrides overrides() {
+        return overrides;
     }
 
     private void noteWhatNoVariantJudges(List<ReadContext> readings) {
@@ -255,7 +294,7 @@ public final class ScenarioFile {
     public ScenarioFile swarming(Lineage drawsOf) {
         Drawing shared = new Drawing(drawsOf);
         ScenarioFile swarming =
-                new ScenarioFile(file, text, tree, seed, variants, Optional.of(shared));
+                new ScenarioFile(file, text, overrides, tree, seed, variants, Optional.of(shared));
         swarming.notes.addAll(notes);
         return swarming;
     }
@@ -291,7 +330,8 @@ public final class ScenarioFile {
         List<Variants.Of> all = variants.stream()
                 .map(one -> new Variants.Of(one.variant(), change.apply(one.tree())))
                 .toList();
-        ScenarioFile changed = new ScenarioFile(file, text, change.apply(tree), seed, all, drawing);
+        ScenarioFile changed =
+                new ScenarioFile(file, text, overrides, change.apply(tree), seed, all, drawing);
         changed.notes.addAll(notes);
         return changed;
     }

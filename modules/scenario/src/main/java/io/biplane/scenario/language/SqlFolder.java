@@ -146,6 +146,28 @@ final class SqlFolder {
         return Overlay.set(tree, FILES, new Tree.Mapping(all, tree.position())).orElse(tree);
     }
 
+    /**
+     * The tree with its files at the places that they have in another, so that messages name them.
+     */
+    static Tree withPositionsOf(Tree other, Tree tree) {
+        List<Tree.Entry> files = entries(tree.at(FILES))
+                .map(file -> file.value() instanceof Tree.Scalar text
+                        ? new Tree.Entry(
+                                file.key(),
+                                new Tree.Scalar(
+                                        text.text(),
+                                        text.plain(),
+                                        other.at(FILES, file.key().text())
+                                                .orElse(text)
+                                                .position()))
+                        : file)
+                .toList();
+        return files.isEmpty()
+                ? tree
+                : Overlay.set(tree, FILES, new Tree.Mapping(files, tree.position()))
+                        .orElse(tree);
+    }
+
     /** The text of a tree with those files. Its lines keep their numbers, if its layout allows. */
     String addTo(String text, Tree tree) {
         if (read.isEmpty()) {

@@ -1,7 +1,10 @@
 package io.biplane.scenario.script;
 
+import io.biplane.scenario.source.SourcePosition;
+
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -58,6 +61,30 @@ public final class SqlScanner {
             }
         }
         return scanner.at;
+    }
+
+    /** The text of a set-up file or script, with each statement mapped and all else unchanged. */
+    public static String replace(String text, UnaryOperator<String> statement) {
+        SqlScanner scanner =
+                new SqlScanner(new SqlFile("", text, new SourcePosition("", 1, 1, "")));
+        StringBuilder replaced = new StringBuilder();
+        int copied = 0;
+        try {
+            while (scanner.hasNext()) {
+                if (scanner.isAtCommand()) {
+                    scanner.skipCommand();
+                } else {
+                    SqlStatement next = scanner.statement();
+                    replaced.append(text, copied, next.offset())
+                            .append(statement.apply(next.text()));
+                    copied = next.offset() + next.text().length();
+                }
+            }
+        } catch (BadScript _) {
+            // A quote or comment is not closed, so the rest is one statement.
+            return replaced + statement.apply(text.substring(copied));
+        }
+        return replaced + text.substring(copied);
     }
 
     /** Moves to the next statement or command. */

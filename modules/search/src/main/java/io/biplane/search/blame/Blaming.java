@@ -168,8 +168,7 @@ public final class Blaming {
     }
 
     private void say(String text) {
-        environment.err().print("biplane: " + text + "\n");
-        environment.err().flush();
+        environment.tell(text);
     }
 
     /** The futures of one moment, with a row when they are over, and meanwhile if that is long. */

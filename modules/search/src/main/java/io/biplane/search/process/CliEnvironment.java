@@ -1,5 +1,6 @@
 package io.biplane.search.process;
 
+import io.biplane.checker.history.Visible;
 import io.biplane.report.console.Style;
 import io.biplane.runner.api.ScenarioEngine;
 
@@ -45,8 +46,13 @@ public record CliEnvironment(
 
     /** Prints a line of the command's own to standard error, at once. */
     public void tell(String text) {
-        err.print("biplane: " + text + "\n");
+        err.print("biplane: " + Visible.lines(text) + "\n");
         err.flush();
+    }
+
+    /** Prints a line of results, with its control characters spelled out. */
+    public void print(String line) {
+        out.print(Visible.line(line) + "\n");
     }
 
     /** A variable that is set and not empty. */

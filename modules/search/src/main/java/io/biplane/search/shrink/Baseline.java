@@ -118,7 +118,7 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
 
     private static CommandFailure nothingToShrink(Failing failing, List<FailureClass> absent) {
         ScenarioFile file = failing.file();
-        String run = "biplane run " + ShellWord.of(file.file())
+        String run = ShellWord.biplane("run", file.file())
                 + failing.flags().stream().map(flag -> " " + flag).collect(Collectors.joining());
         String seed = "seed " + file.seed();
         return CommandFailure.usage(

@@ -43,12 +43,8 @@ public record Failing(
                     ? "; "
                     : ": this is build " + buildId + ", it was recorded by " + line.buildId() + "; "
                             + verb + " it with that one, or ";
-            List<String> command = new ArrayList<>(List.of(
-                    "biplane",
-                    verb,
-                    ShellWord.of(line.file()),
-                    "--seed",
-                    String.valueOf(line.seed())));
+            List<String> command = new ArrayList<>(
+                    List.of(ShellWord.biplane(verb, line.file(), "--seed", line.seed())));
             command.addAll(line.overrides());
             throw new CommandFailure(
                     ExitCode.DIVERGED,

@@ -89,8 +89,7 @@ public final class Shrinking {
     }
 
     private void say(String text) {
-        environment.err().print("biplane: " + text + "\n");
-        environment.err().flush();
+        environment.tell(text);
     }
 
     private void progress(Tree file, Trials trials, long startedAt) {
@@ -110,8 +109,8 @@ public final class Shrinking {
         Baseline baseline = smallest.baseline();
         String text = smallest.text();
         String title = baseline.failure() + " with " + smallest.size() + "; was " + baseline.size();
-        String replay = "biplane replay " + ShellWord.of(result.path()) + " --seed "
-                + baseline.scenario().seed();
+        String replay = ShellWord.biplane(
+                "replay", result.path(), "--seed", baseline.scenario().seed());
         // Written first: whatever happens from here on, the file is there.
         result.write(title, List.of("replay: " + replay, ""), text, environment.out());
         if (!isInterrupted) {
@@ -123,10 +122,11 @@ public final class Shrinking {
         head.addAll(told);
         result.write(title, head, text, environment.out());
         writeOthers(trials.others());
-        environment.out().print(title + "\n");
-        told.forEach(line -> environment.out().print("  " + line + "\n"));
+        environment.print(title);
+        told.forEach(line -> environment.print("  " + line));
         ExitCode confirmed = isInterrupted ? ExitCode.INTERRUPTED : confirm(text);
-        environment.out().print("written  " + result.path() + "\nreplay   " + replay + "\n");
+        environment.print("written  " + result.path());
+        environment.print("replay   " + replay);
         environment.out().flush();
         if (environment.interruption().isRequested()) {
             return ExitCode.INTERRUPTED;
@@ -141,7 +141,7 @@ public final class Shrinking {
             Result beside = result.beside(number);
             beside.write(
                     other.getKey() + ", met on the way",
-                    List.of("shrink: biplane shrink " + beside.path(), ""),
+                    List.of("shrink: " + ShellWord.biplane("shrink", beside.path()), ""),
                     other.getValue(),
                     environment.out());
             say("met on the way, and set aside in " + beside.path() + ": " + other.getKey());

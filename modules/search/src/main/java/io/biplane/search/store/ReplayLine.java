@@ -99,8 +99,9 @@ public record ReplayLine(
 
     /** The flags that changed the scenario, as they were typed. */
     public List<String> overrides() {
-        String flags = command.substring(
-                command.indexOf(" --seed " + seed) + (" --seed " + seed).length());
+        // The file's name may contain any text.
+        String flags = command.replaceFirst(
+                "^biplane replay (?:" + ShellWord.PATTERN + ") --seed \\d+", "");
         return flags.isBlank() ? List.of() : List.of(flags.strip());
     }
 

@@ -128,12 +128,12 @@ public record RunDirectory(ScenarioFile file, ReplayLine line) {
         }
         if (PastRun.isIn(folder) && Files.exists(folder.resolve(SCENARIO))) {
             return "the run of " + folder
-                    + " has results, but its replay.txt is missing or damaged; make the run again: biplane run "
-                    + ShellWord.of(folder.resolve(SCENARIO));
+                    + " has results, but its replay.txt is missing or damaged; make the run again: "
+                    + ShellWord.biplane("run", folder.resolve(SCENARIO));
         }
         return Files.exists(folder.resolve(SCENARIO))
-                ? "the run of " + folder + " crashed and has no results; 'biplane explain " + folder
-                        + "' says what went before"
+                ? "the run of " + folder + " crashed and has no results; to see what went before: "
+                        + ShellWord.biplane("explain", folder)
                 : folder + " is no run's folder: it has no replay.txt";
     }
 }

@@ -228,8 +228,7 @@ public record Journal(Path path) {
         return begun.map(folder -> CommandFailure.usage(told.getMessage()
                         + "; what was found is kept: "
                         + CommandFailure.remedy(failure, "name another --out")
-                        + ", and continue with --resume "
-                        + folder))
+                        + ", and continue with --resume " + ShellWord.of(folder)))
                 .orElse(told);
     }
 }

@@ -7,6 +7,7 @@ import io.biplane.clustered.message.Json;
 import io.biplane.clustered.message.ToWorker;
 import io.biplane.clustered.system.ClusterSystem;
 import io.biplane.clustered.system.HostPort;
+import io.biplane.runner.api.ShellWord;
 import io.biplane.runner.swarm.SwarmRun;
 import io.biplane.search.process.BuildId;
 import io.biplane.search.process.CommandFailure;
@@ -99,7 +100,7 @@ public final class Visitors implements Results, AutoCloseable {
             throw CommandFailure.usage("--bind: " + taken.getMessage());
         }
         HostPort address = coordinators.get(0).address();
-        tell("workers join with: biplane worker --join " + address);
+        tell("workers join with: " + ShellWord.biplane("worker", "--join", address));
         if (!address.isLoopback()) {
             tell("whoever reaches " + address
                     + " can take part and send results: let that be a network you trust");

@@ -9,6 +9,7 @@ import org.antlr.v4.runtime.misc.Interval;
 import org.jspecify.annotations.NullMarked;
 
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -32,7 +33,10 @@ public final class Secrets {
     private static final Pattern ANNOUNCED_LITERAL =
             Pattern.compile("(?i)((?:passw\\w{0,4}|passphrase|" + SECRET_SETTING
                     + "\"?)\\s++(?:(?:=|TO\\b)\\s*+)?e?|(?:passphrase|" + SECRET_SETTING
-                    + ")=\\s*+e?)'++(?:[^']++|'')*+'?");
+                    + ")=\\s*+e?)(?:'++(?:[^']++|'')*+'?|(\\$\\w*+\\$)(?s:.*?)(?:\\2|\\z))");
+
+    /** The comments and white space between two tokens are redacted in these pieces. */
+    private static final Pattern COMMENT_PIECE = Pattern.compile("(?:(?!/\\*|\\*/).)++");
 
     /**
      * A script without its secrets.
@@ -41,6 +45,27 @@ public final class Secrets {
      *     script
      */
     public record Replaced(String sql, boolean hasParameter) {}
+
+    /**
+     * What replaces each kind of secret.
+     *
+     * @param password for a user's password
+     * @param sourcePassword for the percent-encoded password of a replication URI
+     * @param setting for the value of a secret setting
+     * @param credential for any other credential in a URI
+     */
+    public record Substitutes(
+            UnaryOperator<String> password,
+            UnaryOperator<String> sourcePassword,
+            UnaryOperator<String> setting,
+            UnaryOperator<String> credential) {
+        /** Masks the secrets that have no effect in the simulation. */
+        public static Substitutes masking(
+                UnaryOperator<String> password, UnaryOperator<String> sourcePassword) {
+            return new Substitutes(
+                    password, sourcePassword, _ -> MASK, _ -> UriCredentials.REDACTED);
+        }
+    }
 
     private Secrets() {}
 
@@ -71,7 +96,7 @@ public final class Secrets {
      */
     public static String redactText(String text) {
         String shown = UriCredentials.redact(text);
-        return shown.indexOf('\'') < 0
+        return shown.indexOf('\'') < 0 && shown.indexOf('$') < 0
                 ? shown
                 : ANNOUNCED_LITERAL.matcher(shown).replaceAll("$1'" + MASK + "'");
     }
@@ -91,17 +116,41 @@ public final class Secrets {
     }
 
     /**
-     * A script that runs as the original would, for a recording. A statement that does not parse
-     * still fails, and URIs in a user's data stay.
-     *
-     * @param password maps a user's password to the value that replaces it
-     * @param sourcePassword the same for the percent-encoded password of a replication URI
+     * A script that runs as the original would. A statement that does not parse still fails, and
+     * URIs in a user's data stay.
      */
-    public static Replaced replace(
-            String sql, UnaryOperator<String> password, UnaryOperator<String> sourcePassword) {
+    public static Replaced replace(String sql, Substitutes substitutes) {
         Replaced unparsed = UnparsedLiterals.overwrite(sql);
-        Replaced known = replaceKnown(unparsed.sql(), password, sourcePassword);
+        Replaced known = replaceKnown(unparsed.sql(), substitutes);
         return new Replaced(known.sql(), unparsed.hasParameter() || known.hasParameter());
+    }
+
+    /** The same for one statement that parses only once its variables are filled in. */
+    public static String replaceInTemplate(String sql, Substitutes substitutes) {
+        String replaced = replaceKnown(sql, substitutes).sql();
+        return replaced.endsWith(PasswordLiterals.MALFORMED) ? sql : replaced;
+    }
+
+    /** Applies {@link #redactText} to the comments of a script, such as a disabled statement. */
+    public static String redactComments(String sql) {
+        if (!sql.contains("--") && !sql.contains("/*") || redactText(sql).equals(sql)) {
+            return sql;
+        }
+        CharStream text = CharStreams.fromString(sql);
+        BiplaneSqlLexer lexer = new BiplaneSqlLexer(text);
+        lexer.removeErrorListeners();
+        StringBuilder redacted = new StringBuilder();
+        for (int copied = 0; ; ) {
+            Token token = lexer.nextToken();
+            redacted.append(COMMENT_PIECE
+                    .matcher(text.getText(Interval.of(copied, token.getStartIndex() - 1)))
+                    .replaceAll(piece -> Matcher.quoteReplacement(redactText(piece.group()))));
+            if (token.getType() == Token.EOF) {
+                return redacted.toString();
+            }
+            redacted.append(token.getText());
+            copied = token.getStopIndex() + 1;
+        }
     }
 
     /** Whether the value of the cluster setting {@code name} is a secret. */
@@ -115,19 +164,20 @@ public final class Secrets {
 
     private static String redactKnown(String sql) {
         return UriCredentials.redact(
-                replaceKnown(sql, _ -> MASK, _ -> "redacted").sql());
+                replaceKnown(sql, Substitutes.masking(_ -> MASK, _ -> UriCredentials.REDACTED))
+                        .sql());
     }
 
     /** The secrets whose places the grammar defines. */
-    private static Replaced replaceKnown(
-            String sql, UnaryOperator<String> password, UnaryOperator<String> sourcePassword) {
-        Replaced uris = UriLiterals.replace(maskSettingValues(sql), sourcePassword);
-        Replaced all = PasswordLiterals.replace(uris.sql(), password);
+    private static Replaced replaceKnown(String sql, Substitutes substitutes) {
+        Replaced uris =
+                UriLiterals.replace(replaceSettingValues(sql, substitutes.setting()), substitutes);
+        Replaced all = PasswordLiterals.replace(uris.sql(), substitutes.password());
         return new Replaced(all.sql(), uris.hasParameter() || all.hasParameter());
     }
 
     /** The script can still run, since no secret setting has an effect in the simulation. */
-    private static String maskSettingValues(String sql) {
+    private static String replaceSettingValues(String sql, UnaryOperator<String> substitute) {
         if (!isSecretSetting(sql)) {
             return sql;
         }
@@ -156,7 +206,10 @@ public final class Secrets {
                     && (PasswordLiterals.isString(token.getType())
                             || UnparsedLiterals.isBareValue(token))) {
                 masked.append(text.getText(Interval.of(copied, token.getStartIndex() - 1)))
-                        .append("'" + MASK + "'");
+                        .append("'"
+                                + substitute.apply(
+                                        UriLiterals.value(token).orElseGet(token::getText))
+                                + "'");
                 copied = token.getStopIndex() + 1;
             }
         }

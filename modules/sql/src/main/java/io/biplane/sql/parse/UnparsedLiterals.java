@@ -37,14 +37,19 @@ final class UnparsedLiterals {
 
     /**
      * Keeps the length of each literal, so that the error's position fits the client's own text. A
-     * statement that would parse afterwards is left alone: it must not run with other values.
+     * statement that would parse afterwards is left alone: it must not run with other values. So is
+     * one that would fail with another code, unless it mentions a secret.
      */
     static Secrets.Replaced overwrite(String script) {
         boolean[] hasParameter = {false};
         String replaced = replaceUnparsed(script, sql -> {
             hasParameter[0] |= PLACEHOLDER.matcher(sql).find();
             String hidden = hide(sql, length -> length);
-            return failure(hidden).isPresent() ? hidden : sql;
+            Optional<SqlState> failure = failure(hidden);
+            return failure.isPresent()
+                            && (Secrets.mentionsSecret(sql) || failure.equals(failure(sql)))
+                    ? hidden
+                    : sql;
         });
         return new Secrets.Replaced(replaced, hasParameter[0]);
     }

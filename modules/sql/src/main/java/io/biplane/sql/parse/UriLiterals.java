@@ -12,12 +12,11 @@ import org.jspecify.annotations.NullMarked;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Removes the credentials from the URIs of a script. Those of storage are redacted, which has no
+ * Removes the credentials from the URIs of a script. Those of storage are replaced, which has no
  * effect because they are ignored. The password of a replication URI is replaced. Other statements
  * are unchanged: a URI in them is a user's data.
  *
@@ -52,8 +51,7 @@ final class UriLiterals {
 
     private UriLiterals() {}
 
-    /** @param substitute maps a password, still percent-encoded, to the text that replaces it */
-    static Secrets.Replaced replace(String sql, UnaryOperator<String> substitute) {
+    static Secrets.Replaced replace(String sql, Secrets.Substitutes substitute) {
         if (!MAY_HAVE_URI.matcher(sql).find()) {
             return new Secrets.Replaced(sql, false);
         }
@@ -88,7 +86,7 @@ final class UriLiterals {
             CharStream text,
             Interval statement,
             List<Token> tokens,
-            UnaryOperator<String> substitute) {
+            Secrets.Substitutes substitute) {
         StringBuilder replaced = new StringBuilder();
         int copied = statement.a;
         for (int i = 1; i < tokens.size(); i++) {
@@ -98,50 +96,62 @@ final class UriLiterals {
                     value(token).flatMap(written -> withoutPassword(written, isSource, substitute));
             if (uri.isPresent()) {
                 String value = uri.get();
-                replaced.append(UriCredentials.redact(
-                                text.getText(Interval.of(copied, token.getStartIndex() - 1))))
+                replaced.append(UriCredentials.replace(
+                                text.getText(Interval.of(copied, token.getStartIndex() - 1)),
+                                substitute.credential()))
                         .append("'" + value.replace("'", "''") + "'");
                 copied = token.getStopIndex() + 1;
             }
         }
-        return replaced + UriCredentials.redact(text.getText(Interval.of(copied, statement.b)));
+        return replaced
+                + UriCredentials.replace(
+                        text.getText(Interval.of(copied, statement.b)), substitute.credential());
     }
 
-    /** Empty if the literal is no replication URI, and no attempt at one. */
+    /** Empty if the literal is no URI, and no attempt at one. */
     private static Optional<String> withoutPassword(
-            String written, boolean isSource, UnaryOperator<String> substitute) {
+            String written, boolean isSource, Secrets.Substitutes substitute) {
         Matcher uri = SOURCE_URI.matcher(written);
         if (uri.matches()) {
             return Optional.of(sourceUri(uri, substitute));
         }
-        return isSource && WITHOUT_SCHEME.matcher(written).matches()
-                ? Optional.of("(redacted)")
-                : Optional.empty();
+        if (isSource && WITHOUT_SCHEME.matcher(written).matches()) {
+            return Optional.of("(redacted)");
+        }
+        // In the script's text, a closing dollar quote would count as a part of the credential.
+        return Optional.of(written)
+                .filter(storage -> storage.contains("?") || storage.contains("://"))
+                .map(storage -> UriCredentials.replace(storage, substitute.credential()));
     }
 
     private static boolean precedesUri(Token token) {
         return token.getType() == BiplaneSqlLexer.ON || token.getType() == BiplaneSqlLexer.AS;
     }
 
-    private static String sourceUri(Matcher parts, UnaryOperator<String> substitute) {
+    private static String sourceUri(Matcher parts, Secrets.Substitutes substitute) {
         StringBuilder uri = new StringBuilder(parts.group("scheme"));
         if (parts.group("password") != null) {
-            uri.append(parts.group("user")).append(substitute.apply(parts.group("password")));
+            uri.append(parts.group("user"))
+                    .append(substitute.sourcePassword().apply(parts.group("password")));
         }
         for (String piece : parts.group("rest").split("(?=[?&])", -1)) {
             Matcher password = PASSWORD_PARAMETER.matcher(piece);
-            // In a query, a plus sign stands for a space.
+            // In a query, a plus sign stands for a space, and a slash needs no encoding.
             uri.append(
                     password.matches()
                             ? password.group(1)
-                                    + substitute.apply(password.group(2).replace("+", "%20"))
-                            : UriCredentials.redactParameters(piece));
+                                    + substitute
+                                            .sourcePassword()
+                                            .apply(password.group(2)
+                                                    .replace("+", "%20")
+                                                    .replace("/", "%2F"))
+                            : UriCredentials.replaceParameters(piece, substitute.credential()));
         }
         return uri.toString();
     }
 
     /** The value of a well-formed string literal. */
-    private static Optional<String> value(Token token) {
+    static Optional<String> value(Token token) {
         try {
             return PasswordLiterals.isString(token.getType())
                     ? Optional.of(Names.string(token))

@@ -11,6 +11,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretsTest {
     @Test
+    void when_aTextQuotesADollarQuotedPassword_then_itIsMasked() {
+        assertThat(Secrets.redactText(
+                        "[ALTER USER a PASSWORD $p$hu$$sh$p$, PASSWORD $$hush$$, $1]"))
+                .isEqualTo("[ALTER USER a PASSWORD '*****', PASSWORD '*****', $1]");
+    }
+
+    @Test
     void when_aScriptSetsASecret_then_onlyThatValueIsMasked() {
         String script = "SELECT '😀'; SET CLUSTER SETTING enterprise.LICENSE TO '%s';"
                 + " SELECT 'SET CLUSTER SETTING enterprise.license = ''kept'''";
@@ -71,7 +78,8 @@ class SecretsTest {
     }
 
     private static String recorded(String sql) {
-        return Secrets.replace(sql, _ -> "verifier", _ -> "stand-in").sql();
+        return Secrets.replace(sql, Secrets.Substitutes.masking(_ -> "verifier", _ -> "stand-in"))
+                .sql();
     }
 
     @Test

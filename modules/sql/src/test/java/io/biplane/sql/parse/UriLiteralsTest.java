@@ -7,8 +7,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.util.function.UnaryOperator;
+
 /** In each script, {@code HUSH} must be redacted and {@code DATA} must stay. */
 class UriLiteralsTest {
+    private static Secrets.Replaced replace(String sql, UnaryOperator<String> sourcePassword) {
+        return UriLiterals.replace(sql, Secrets.Substitutes.masking(_ -> "unused", sourcePassword));
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -20,7 +26,7 @@ class UriLiteralsTest {
                 "CREATE SCHEDULE FOR BACKUP INTO 's3://b?AWS_SECRET_ACCESS_KEY=HUSH' RECURRING '@daily'"
             })
     void when_aScriptHasUris_then_onlyThoseOfStorageLoseTheirCredentials(String sql) {
-        assertThat(UriLiterals.replace(sql, password -> "unused").sql())
+        assertThat(replace(sql, password -> "unused").sql())
                 .isEqualTo(sql.replace("HUSH", "redacted"));
     }
 
@@ -33,8 +39,7 @@ class UriLiteralsTest {
             CRATE VIRTUAL CLUSTER a FROM REPLICATION OF b ON 'postgresql://u:%s@h' nonsense  | typo
             """)
     void when_aSourceUriHasAPassword_then_allOfItIsReplaced(String sql, String password) {
-        assertThat(UriLiterals.replace(sql.formatted(password), found -> "<" + found + ">")
-                        .sql())
+        assertThat(replace(sql.formatted(password), found -> "<" + found + ">").sql())
                 .isEqualTo(sql.formatted("<" + password + ">"));
     }
 
@@ -42,19 +47,16 @@ class UriLiteralsTest {
     void when_aLiteralHasEscapes_then_thePasswordIsItsValue() {
         String sql = "CREATE EXTERNAL CONNECTION c AS e'postgresql:\\x2f/u:it''s@h?sslkey=HUSH'";
 
-        assertThat(UriLiterals.replace(sql, found -> found.equals("it's") ? "x" : "wrong")
-                        .sql())
+        assertThat(replace(sql, found -> found.equals("it's") ? "x" : "wrong").sql())
                 .isEqualTo("CREATE EXTERNAL CONNECTION c AS 'postgresql://u:x@h?sslkey=redacted'");
     }
 
     @Test
     void when_aPlaceholderStandsForTheUri_then_thatIsReported() {
-        assertThat(UriLiterals.replace(
-                                "CREATE VIRTUAL CLUSTER a FROM REPLICATION OF b ON $1", found -> "")
+        assertThat(replace("CREATE VIRTUAL CLUSTER a FROM REPLICATION OF b ON $1", found -> "")
                         .hasParameter())
                 .isTrue();
-        assertThat(UriLiterals.replace("SELECT 1 FROM external JOIN t ON $1", found -> "")
-                        .hasParameter())
+        assertThat(replace("SELECT 1 FROM external JOIN t ON $1", found -> "").hasParameter())
                 .isFalse();
     }
 
@@ -63,7 +65,7 @@ class UriLiteralsTest {
     void when_aSourceHasNoScheme_then_allOfItIsRedacted(String source) {
         String sql = "CREATE VIRTUAL CLUSTER a FROM REPLICATION OF b ON '%s'";
 
-        assertThat(UriLiterals.replace(sql.formatted(source), found -> "unused").sql())
+        assertThat(replace(sql.formatted(source), found -> "unused").sql())
                 .isEqualTo(sql.formatted("(redacted)"));
     }
 }

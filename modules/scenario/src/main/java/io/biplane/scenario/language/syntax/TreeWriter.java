@@ -48,7 +48,7 @@ public final class TreeWriter {
     }
 
     /** Whether a text has several lines, and a literal block gives it back unchanged. */
-    private static boolean fitsBlock(String text) {
+    static boolean fitsBlock(String text) {
         return text.lines().count() > 1
                 && text.equals(text.strip() + "\n")
                 && text.chars()
@@ -101,7 +101,7 @@ public final class TreeWriter {
         return PLAIN.matcher(text).matches() && !special ? text : quoted(text);
     }
 
-    private static String quoted(String text) {
+    static String quoted(String text) {
         StringBuilder out = new StringBuilder("\"");
         for (int c : text.codePoints().toArray()) {
             switch (c) {
