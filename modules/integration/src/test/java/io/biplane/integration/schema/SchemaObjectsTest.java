@@ -114,6 +114,41 @@ class SchemaObjectsTest {
     }
 
     @Test
+    void when_aDatabaseGetsAnotherName_then_itsRegclassLiteralsNameItsOwnObjects() {
+        try (UserSessions sessions = sessions()) {
+            sessions.root(
+                    "CREATE DATABASE shop",
+                    "CREATE DATABASE other",
+                    "USE shop",
+                    "CREATE TYPE mood AS ENUM ('ok')",
+                    "CREATE TABLE t (k INT8 PRIMARY KEY)",
+                    "CREATE TABLE log (a OID DEFAULT 'shop.public.t'::REGCLASS,"
+                            + " b REGCLASS DEFAULT 'shop.t', c STRING DEFAULT 'shop.public.t')",
+                    "CREATE VIEW v AS SELECT 'shop.public.t'::REGCLASS AS a, CAST('shop.t' AS REGCLASS) AS b,"
+                            + " 'shop.public.t_pkey'::REGCLASS AS c, 'shop.public.mood'::REGTYPE AS d",
+                    "BACKUP DATABASE shop INTO " + URI,
+                    "RESTORE DATABASE shop FROM LATEST IN " + URI + " WITH new_db_name = 'New one'",
+                    "RESTORE TABLE shop.* FROM LATEST IN " + URI + " WITH into_db = 'other'",
+                    "USE defaultdb",
+                    "ALTER DATABASE shop RENAME TO renamed");
+
+            for (String database : List.of("\"New one\"", "other", "renamed")) {
+                sessions.root("USE " + database);
+                assertThat(
+                                answer(
+                                        sessions.root,
+                                        "SELECT a = 't'::REGCLASS, b = a, c = 't_pkey'::REGCLASS, d = 'mood'::REGTYPE FROM v"))
+                        .isEqualTo("[[true, true, true, true]]");
+                assertThat(
+                                answer(
+                                        sessions.root,
+                                        "INSERT INTO log DEFAULT VALUES RETURNING a = 't'::REGCLASS, b = a, c"))
+                        .isEqualTo("[[true, true, shop.public.t]]");
+            }
+        }
+    }
+
+    @Test
     void when_aDatabaseWithEveryKindOfObjectIsRestored_then_theCopyIsWholeAndApart() {
         try (UserSessions sessions = sessions()) {
             TestClient root = sessions.root;

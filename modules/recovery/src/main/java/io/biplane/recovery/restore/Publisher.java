@@ -8,6 +8,7 @@ import io.biplane.kv.keys.TenantKeys;
 import io.biplane.recovery.format.Metadata;
 import io.biplane.sql.admin.RegionPort;
 import io.biplane.sql.ast.ObjectType;
+import io.biplane.sql.bind.ObjectLiterals;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.QualifiedName;
@@ -180,7 +181,10 @@ final class Publisher {
                     RestoredView.in(
                             database,
                             RestoredObjects.withoutMissingSequences(
-                                    original, metadata.catalog(), plan.tables()),
+                                    ObjectLiterals.renamed(
+                                            original, metadata.catalog(), this::restoredName),
+                                    metadata.catalog(),
+                                    plan.tables()),
                             metadata.catalog()),
                     ids,
                     existing,
@@ -281,6 +285,22 @@ final class Publisher {
         return metadata.catalog().tables().stream()
                 .filter(table -> plan.tables().contains(table.id()))
                 .toList();
+    }
+
+    /**
+     * What an object of the backup is called afterwards. One that is not restored keeps its name.
+     */
+    private QualifiedName restoredName(QualifiedName name) {
+        boolean isLeftOut = metadata.catalog()
+                .table(name)
+                .filter(table -> !plan.tables().contains(table.id()))
+                .isPresent();
+        return metadata.catalog()
+                .database(name.database())
+                .filter(_ -> !isLeftOut)
+                .map(database -> plan.databases().get(database.id()))
+                .map(database -> new QualifiedName(database, name.schema(), name.table()))
+                .orElse(name);
     }
 
     private QualifiedName nameOf(TableDescriptor table) {

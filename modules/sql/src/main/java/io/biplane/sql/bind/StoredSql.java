@@ -49,7 +49,7 @@ public final class StoredSql {
             + "|[a-z_][a-z_0-9$]*+)|" + QUOTED_NAME + "|x'[^']*+'|((?:'[^']*+')++)");
 
     /** Binds the text of one expression where it belongs. */
-    private interface Site {
+    interface Site {
         Scalar bind(String sql, Parameters parameters);
     }
 
@@ -116,7 +116,7 @@ public final class StoredSql {
                                 0)));
     }
 
-    private static TableDescriptor withQuery(TableDescriptor view, String sql) {
+    static TableDescriptor withQuery(TableDescriptor view, String sql) {
         return view.toBuilder()
                 .info(view.info().with(view.info().view().orElseThrow().withSql(sql)))
                 .build();
@@ -230,8 +230,7 @@ public final class StoredSql {
     }
 
     /** Changes the text of each expression of a table. */
-    private static TableDescriptor map(
-            TableDescriptor table, BiFunction<String, Site, String> change) {
+    static TableDescriptor map(TableDescriptor table, BiFunction<String, Site, String> change) {
         Function<Optional<ColumnDescriptor>, UnaryOperator<String>> into =
                 column -> sql -> change.apply(
                         sql,

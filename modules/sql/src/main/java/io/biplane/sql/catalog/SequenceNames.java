@@ -85,7 +85,8 @@ public final class SequenceNames {
         });
     }
 
-    private static String literal(QualifiedName name) {
+    /** The full name as a string literal. */
+    public static String literal(QualifiedName name) {
         return literal(List.of(name.database(), name.schema(), name.table()));
     }
 

@@ -5,6 +5,7 @@ import io.biplane.base.async.Unit;
 import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Query.Name;
+import io.biplane.sql.bind.ObjectLiterals;
 import io.biplane.sql.bind.StoredSql;
 import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.CatalogSnapshot;
@@ -150,7 +151,8 @@ final class Renames {
                 .map(names)
                 .map(name -> type.named(name.schema(), name.table()))
                 .orElse(type);
-        TableDescriptor changed = SequenceNames.renamed(object, names);
+        TableDescriptor changed =
+                SequenceNames.renamed(ObjectLiterals.renamed(object, catalog, names), names);
         for (EnumType type : enums(object).toList()) {
             changed = StoredSql.withTypeRenamed(changed, type, types.apply(type));
         }
