@@ -63,14 +63,7 @@ class PagesTest extends BrowserTest {
 
     @Test
     void when_itsFoldsAreClosed_then_theDrainsReportIsShort_and_itsTablesFitOrSayThatTheyScroll() {
-        // A third of the load gives a page with the same rows and charts.
-        Demo.run(
-                store,
-                "run",
-                "../../scenarios/operations/drain.yaml",
-                "--max-rate=100",
-                "-o",
-                store.toString());
+        Demo.run(store, "run", "../../scenarios/operations/drain.yaml", "-o", store.toString());
         browser.open(store.resolve("latest/report.html").toUri().toString());
 
         browser.resize(1280, 720);

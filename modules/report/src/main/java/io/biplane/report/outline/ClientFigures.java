@@ -26,6 +26,13 @@ public final class ClientFigures {
     /** Due after the warm-up and not refused, fastest first. A timeout counts with its wait. */
     private final List<RawSample> measured;
 
+    private ClientFigures(ClientFigures all, List<RawSample> measured) {
+        this.variant = all.variant;
+        this.totals = all.totals;
+        this.samples = all.samples;
+        this.measured = measured;
+    }
+
     private ClientFigures(VariantResult variant, List<OperationTotal> totals) {
         this.variant = variant;
         this.totals = totals;
@@ -74,6 +81,20 @@ public final class ClientFigures {
     /** The number of operations that failed or have an unknown outcome. */
     public long errors() {
         return totals.stream().mapToLong(OperationTotal::errors).sum();
+    }
+
+    /** The same with the latencies of a part of the run. */
+    ClientFigures dueBetween(long fromNanos, long untilNanos) {
+        return new ClientFigures(
+                this,
+                measured.stream()
+                        .filter(one ->
+                                one.dueAtNanos() >= fromNanos && one.dueAtNanos() < untilNanos)
+                        .toList());
+    }
+
+    int measuredCount() {
+        return measured.size();
     }
 
     /** A latency by nearest rank; empty if no operation was measured. */

@@ -11,7 +11,6 @@ import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.OperationTotal;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -19,11 +18,11 @@ import java.util.function.LongFunction;
 
 /**
  * The opening words of a summary and of a report: the step that did the most harm and its duration,
- * the clients' errors, and the worst latency per variant.
+ * the clients' errors, and their latency.
  *
- * <p>For example: "Drained n3 in 2.2 s with no errors. Span queries peaked at 49 ms with
- * virtualization and 8 ms without." The step is that of the first variant. Errors and latencies are
- * those of the whole run, as {@link ClientFigures} counts them.
+ * <p>For example: "Drained n3 in 2.2 s with no errors. Reads peaked at 49 ms." The step is that of
+ * the first variant. Errors and the peak are those of the whole run, as {@link ClientFigures}
+ * counts them. Variants are compared by their {@link Contrast}.
  */
 public final class Headline {
     /** With more variants than this, only the lowest and the highest value are named. */
@@ -124,24 +123,33 @@ public final class Headline {
         return count == 0 ? "no errors" : count + (count == 1 ? " error" : " errors");
     }
 
-    /** Of the operation that was slowest in any variant. */
     private String peak() {
-        Optional<RawSample> worst = result.variants().stream()
-                .flatMap(variant -> variant.traffic().operations().stream()
-                        .flatMap(total -> ClientFigures.of(variant, total).slowest().stream()))
-                .max(Comparator.comparingLong(RawSample::responseNanos));
-        if (worst.isEmpty()) {
-            return "";
+        if (result.variants().size() > 1) {
+            Optional<FaultWindow> step = Culprit.of(result.variants().getFirst());
+            return Contrast.of(result.variants(), step)
+                    .map(contrast -> words(contrast, step.isPresent() ? " during the step" : ""))
+                    .orElse("");
         }
-        List<Value> peaks = new ArrayList<>();
-        for (VariantResult variant : result.variants()) {
-            variant.traffic().operations().stream()
-                    .filter(total -> total.load().equals(worst.get().load())
-                            && total.operation().equals(worst.get().operation()))
-                    .flatMap(total -> ClientFigures.of(variant, total).slowest().stream())
-                    .forEach(peak -> peaks.add(new Value(variant.variant(), peak.responseNanos())));
+        VariantResult only = result.variants().getFirst();
+        return only.traffic().operations().stream()
+                .flatMap(total -> ClientFigures.of(only, total).slowest().stream())
+                .max(Comparator.comparingLong(RawSample::responseNanos))
+                .map(worst -> " " + operations(worst) + " peaked at "
+                        + Durations.rounded(worst.responseNanos()) + ".")
+                .orElse("");
+    }
+
+    private String words(Contrast contrast, String when) {
+        String measure =
+                " " + operations(contrast.slowest()) + " had a p" + contrast.percent() + " of ";
+        if (!contrast.differs() && contrast.nanos().size() == result.variants().size()) {
+            return measure + "about " + Durations.rounded(contrast.highestNanos()) + when
+                    + "; the variants do not differ in that.";
         }
-        return " " + operations(worst.get()) + " peaked at " + perVariant(peaks, Durations::rounded)
+        List<Value> values = contrast.nanos().entrySet().stream()
+                .map(one -> new Value(one.getKey(), one.getValue()))
+                .toList();
+        return measure + perVariant(values, Durations::rounded) + (when.isEmpty() ? "" : "," + when)
                 + ".";
     }
 

@@ -6,7 +6,7 @@ import io.biplane.report.outline.Headline;
 import io.biplane.report.page.Runs;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
-import io.biplane.testbed.result.Phase;
+import io.biplane.testbed.result.FaultWindow;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,8 +35,7 @@ class ShortSummaryTest {
     }
 
     @Test
-    void when_variantsAreDrained_then_theHeadlineHasThePeakOfEachWithoutTheWarmUp()
-            throws Exception {
+    void when_variantsFeelADrainAlike_then_theHeadlineSaysThatTheyDoNotDiffer() throws Exception {
         RunResult result = run("""
                 load: { kv: { workload: kv, clients: 4, rate: 30/s, read_percent: 0, span_percent: 100 } }
                 timeline: [{ at: 2s, drain: { node: n3 } }]
@@ -44,32 +43,44 @@ class ShortSummaryTest {
                 compare: { clusters.e.virtualized: [true, false] }
                 """);
 
-        VariantResult with = result.variants().get(0);
-        VariantResult without = result.variants().get(1);
-        double drained = (with.course().faults().get(0).untilNanos().getAsLong() - 2e9) / 1e9;
-        assertThat(peakMillis(without, true))
-                .as("the warm-up has the slowest scan, and would hide the drain")
-                .isGreaterThan(peakMillis(without, false));
-        String headline = Rows.format(
-                "Drained n3 in %.1f s with no errors. Span queries peaked at %d ms with"
-                        + " virtualization and %d ms without.",
-                drained, peakMillis(with, false), peakMillis(without, false));
-        assertThat(Headline.of(result)).isEqualTo(headline);
+        assertThat(Headline.of(result))
+                .matches(
+                        "Drained n3 in 2\\.\\d s with no errors. Span queries had a p90 of about \\d ms"
+                                + " during the step; the variants do not differ in that.");
         assertThat(ShortSummary.of(result, STYLE))
-                .containsSubsequence(headline, "  █ STEPS", "  █ EXPECTATIONS")
+                .containsSubsequence("  █ STEPS", "  █ EXPECTATIONS")
                 .anyMatch(
                         line -> line.matches(
                                 " +2.0s  drain n3: took .* with virtualized=true, took .* with virtualized=false"))
                 .anyMatch(line -> line.matches(" +kv span with virtualized=false +1\\d\\d +0 .*"));
     }
 
-    private static long peakMillis(VariantResult variant, boolean isWarmUp) {
-        return variant.traffic().phases().stream()
-                .filter(phase -> phase.name().equals(Phase.WARM_UP) == isWarmUp)
-                .flatMap(phase -> phase.operations().stream())
-                .mapToLong(total -> Math.round(total.response().maxNanos() / 1e6))
-                .max()
-                .orElseThrow();
+    @Test
+    void when_variantsDifferDuringAStep_then_theHeadlineHasAPercentileOfItsWindow()
+            throws Exception {
+        RunResult result = run("""
+                load: { kv: { workload: kv, clients: 8, rate: 40/s, read_percent: 0 } }
+                timeline: [{ at: 1500ms, id: slow, slow_disk: { node: [n1, n2, n3], sync: 5ms }, for: 1s }]
+                horizon: 3s
+                compare: { timeline.slow.slow_disk.sync: [5ms, 20ms] }
+                """);
+
+        assertThat(Headline.of(result))
+                .endsWith(Rows.format(
+                        " Writes had a p90 of %d ms with sync=5ms and %d ms with sync=20ms, during the step.",
+                        p90Millis(result.variants().get(0)),
+                        p90Millis(result.variants().get(1))));
+    }
+
+    private static long p90Millis(VariantResult variant) {
+        FaultWindow step = variant.course().faults().getFirst();
+        long[] nanos = variant.details().operations().stream()
+                .filter(one -> one.dueAtNanos() >= step.fromNanos()
+                        && one.dueAtNanos() < step.untilNanos().getAsLong())
+                .mapToLong(one -> one.responseNanos())
+                .sorted()
+                .toArray();
+        return Math.round(nanos[Math.ceilDiv(9 * nanos.length, 10) - 1] / 1e6);
     }
 
     @Test
@@ -140,7 +151,7 @@ class ShortSummaryTest {
 
         assertThat(lines).hasSizeBetween(30, 36).allMatch(line -> line.length() <= 120);
         assertThat(String.join("\n", lines))
-                .contains("Injected \"slow_disk n1 to 5ms\" for 50 ms", "peaked at between ")
+                .contains("Injected \"slow_disk n1 to 5ms\" for 50 ms", "had a p50 of ")
                 .containsPattern("12 of \\d+ expectations failed\n    ✗ " + name)
                 .containsPattern(
                         "and \\d+ more: see the report, or add --summary full\n\n  FAILED");
