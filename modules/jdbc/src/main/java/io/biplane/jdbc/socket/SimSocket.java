@@ -61,7 +61,8 @@ final class SimSocket extends Socket {
         this.process = process;
         this.sockets = sockets;
         this.number = number;
-        this.tap = sockets.taps().open(number, port, process, new Streams());
+        this.tap = sockets.taps()
+                .open(number, port, process == null ? null : process.instance(), new Streams());
     }
 
     /**

@@ -18,6 +18,12 @@ public final class ConnectionFault {
         LOSE_COMMIT_REPLY,
         /** A commit rolls back, and is answered with 40001. */
         FAIL_COMMIT,
+        /** The first write of an explicit transaction is answered with 40001. */
+        FAIL_FIRST_WRITE,
+        /** A commit succeeds, and is answered with 40003. */
+        AMBIGUOUS_COMMIT,
+        /** A commit rolls back, and is answered with 40003. */
+        AMBIGUOUS_ROLLBACK,
         /** The connection is reset before the server gets a statement other than ROLLBACK. */
         DROP_CONNECTION,
         /** A commit is about to be sent. Only the listener acts. */
@@ -52,7 +58,7 @@ public final class ConnectionFault {
         isWithdrawn = true;
     }
 
-    /** Whether it has changed a request, and strikes if the reply shows that the request wrote. */
+    /** Whether it has taken a request, and strikes if the reply shows that the request wrote. */
     public boolean isUnderWay() {
         return isUnderWay;
     }

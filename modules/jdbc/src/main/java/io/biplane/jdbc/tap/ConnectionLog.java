@@ -2,7 +2,6 @@ package io.biplane.jdbc.tap;
 
 import io.biplane.base.id.NodeId;
 import io.biplane.jdbc.tap.LoggedStatement.State;
-import io.biplane.jdbc.thread.AppProcess;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,18 +19,19 @@ public final class ConnectionLog {
 
     private final long number;
     private final String port;
-    private final @Nullable AppProcess process;
+    private final @Nullable String instance;
     private final Taps taps;
     private final long openedNanos;
     private final List<LoggedStatement> all = new ArrayList<>();
     private final Deque<LoggedStatement> statements = new ArrayDeque<>();
+    private @Nullable LoggedStatement latest;
     private @Nullable NodeId node;
     private OptionalLong closedNanos = OptionalLong.empty();
     private long usedNanos;
     private long idleSinceNanos = Long.MAX_VALUE;
 
-    ConnectionLog(long number, String port, @Nullable AppProcess process, Taps taps) {
-        this.process = process;
+    ConnectionLog(long number, String port, @Nullable String instance, Taps taps) {
+        this.instance = instance;
         this.number = number;
         this.port = port;
         this.taps = taps;
@@ -50,7 +50,7 @@ public final class ConnectionLog {
 
     /** The name of the instance that it belongs to; empty for a connection of the test. */
     public Optional<String> instance() {
-        return Optional.ofNullable(process).map(AppProcess::instance);
+        return Optional.ofNullable(instance);
     }
 
     /** The node that serves the connection; empty before the login has succeeded. */
@@ -91,8 +91,8 @@ public final class ConnectionLog {
 
     void becameIdle() {
         idleSinceNanos = taps.nowNanos();
-        if (!all.isEmpty()) {
-            all.getLast().markEndOfTransaction();
+        if (latest != null) {
+            latest.markEndOfTransaction();
         }
     }
 
@@ -100,14 +100,17 @@ public final class ConnectionLog {
         closedNanos = OptionalLong.of(taps.nowNanos());
     }
 
-    LoggedStatement add(StatementText text) {
+    /** @param effects the text's, with those of the statements that it executes by name */
+    LoggedStatement add(StatementText text, List<Effect> effects) {
         usedNanos = taps.nowNanos();
         idleSinceNanos = Long.MAX_VALUE;
-        LoggedStatement statement = new LoggedStatement(text, usedNanos);
+        LoggedStatement statement = new LoggedStatement(text, effects, usedNanos);
+        latest = statement;
         keep(statement);
         if (taps.keepsAll()) {
             all.add(statement);
         }
+        taps.sent(this, statement);
         return statement;
     }
 

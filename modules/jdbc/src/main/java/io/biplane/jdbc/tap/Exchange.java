@@ -39,6 +39,7 @@ final class Exchange {
     private final Map<String, StatementText> portals = new TreeMap<>();
     private final Deque<Pending> pending = new ArrayDeque<>();
     private final TransactionWrites writes = new TransactionWrites();
+    private final FirstWrites firstWrites = new FirstWrites();
 
     private boolean hasStarted;
 
@@ -82,6 +83,16 @@ final class Exchange {
         return writes.hasWritten();
     }
 
+    /** Whether each request has had its reply. */
+    boolean isAnswered() {
+        return pending.isEmpty();
+    }
+
+    /** The first write of an explicit transaction, if it is in the bytes that were sent last. */
+    Optional<FirstWrites.Found> firstWrite(int length) {
+        return firstWrites.take(length - requests.waiting().length).filter(_ -> !isLost);
+    }
+
     private @Nullable LoggedStatement first() {
         return pending.isEmpty() ? null : pending.getFirst().statement();
     }
@@ -104,8 +115,7 @@ final class Exchange {
         List<Effect> effects = pending.stream()
                 .map(Pending::statement)
                 .filter(Objects::nonNull)
-                .flatMap(statement -> statement.text().effects().stream())
-                .map(writes::resolved)
+                .flatMap(statement -> statement.effects().stream())
                 .toList();
         List<String> tables = writes.after(effects);
         if (tables.isEmpty() || effects.isEmpty() || effects.getFirst() == Effect.Plain.ROLLBACK) {
@@ -160,6 +170,7 @@ final class Exchange {
     private void sent(Frame frame) {
         isRequestWhole = frame.type() == 'Q' || frame.type() == 'S';
         tailBytes += Request.HEADER_BYTES + frame.content().length;
+        firstWrites.passed(frame);
         FrontendMessage message;
         try {
             message = FrontendDecoder.decode(frame.type(), frame.content());
@@ -194,7 +205,10 @@ final class Exchange {
     private void execute(StatementText text, Frame frame, boolean endsBatch) {
         tailBytes = Request.HEADER_BYTES + frame.content().length;
         lastParsed = null;
-        pending.add(new Pending(log.add(text), endsBatch));
+        LoggedStatement statement =
+                log.add(text, text.effects().stream().map(writes::resolved).toList());
+        firstWrites.sent(statement, frame);
+        pending.add(new Pending(statement, endsBatch));
     }
 
     /** The messages that the server's next bytes complete, for {@link #received}. */
@@ -268,7 +282,8 @@ final class Exchange {
         }
         if (statement == null) {
             statement = log.add(
-                    lastParsed == null || pending.isEmpty() ? StatementText.NONE : lastParsed);
+                    lastParsed == null || pending.isEmpty() ? StatementText.NONE : lastParsed,
+                    List.of());
         }
         List<LoggedStatement> batch = new ArrayList<>();
         while (!pending.isEmpty() && !pending.getFirst().endsBatch()) {
@@ -284,6 +299,7 @@ final class Exchange {
         status = next;
         if (status == 'I' && pending.isEmpty()) {
             portals.clear();
+            firstWrites.ended();
             log.becameIdle();
         }
         List<String> committed = writes.ready(status == 'I');
@@ -311,6 +327,13 @@ final class Exchange {
     /** A fault has ended the connection instead of passing on the reply to a commit. */
     void lostReply(String how) {
         broke(committing, "committed; " + how);
+    }
+
+    /** A fault has put an error in place of the reply to a commit. */
+    void hidCommit(String how) {
+        if (committing != null) {
+            log.end(committing, State.UNANSWERED, "committed; " + how);
+        }
     }
 
     private void broke(@Nullable LoggedStatement statement, String result) {

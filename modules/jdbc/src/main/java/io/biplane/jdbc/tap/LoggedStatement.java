@@ -2,6 +2,7 @@ package io.biplane.jdbc.tap;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -9,6 +10,7 @@ import java.util.Locale;
  */
 public final class LoggedStatement {
     private final StatementText text;
+    private final List<Effect> effects;
     private final long sentNanos;
     private long endedNanos;
     private State state = State.PENDING;
@@ -28,14 +30,53 @@ public final class LoggedStatement {
         UNANSWERED
     }
 
-    LoggedStatement(StatementText text, long sentNanos) {
+    LoggedStatement(StatementText text, List<Effect> effects, long sentNanos) {
         this.text = text;
+        this.effects = effects;
         this.sentNanos = sentNanos;
         this.endedNanos = sentNanos;
     }
 
     StatementText text() {
         return text;
+    }
+
+    List<Effect> effects() {
+        return effects;
+    }
+
+    /** Whether it is a query, and no statement on the session or the transaction. */
+    public boolean isRead() {
+        return effects.contains(Effect.Plain.READ);
+    }
+
+    /** Whether it inserts, updates or deletes, whatever the number of rows. */
+    public boolean isWrite() {
+        return effects.stream().anyMatch(Effect.Change.class::isInstance);
+    }
+
+    public boolean isSchemaChange() {
+        return effects.contains(Effect.Plain.SCHEMA_CHANGE);
+    }
+
+    /** Its tokens in lower case, with {@code _} for each value. */
+    public String fingerprint() {
+        return text.fingerprint();
+    }
+
+    /** A hash of its text and parameters. */
+    public int valuesHash() {
+        return text.valuesHash();
+    }
+
+    /** Its text without the parameters, redacted and on one short line. */
+    public String briefSql() {
+        return text.briefSql();
+    }
+
+    /** The code of its error; empty if it has none. */
+    public String sqlState() {
+        return error == null ? "" : error.code();
     }
 
     public long sentNanos() {

@@ -2,6 +2,8 @@ package io.biplane.jdbc.tap;
 
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.parse.Secrets;
+import io.biplane.sql.parse.SqlParser;
+import io.biplane.sql.parse.SqlScript;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.registry.Types;
 import io.biplane.sqlserver.pgwire.message.FrontendMessage;
@@ -10,10 +12,12 @@ import org.jspecify.annotations.Nullable;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A statement and its parameters. Most are never printed, so secrets are removed when one is, and
@@ -67,6 +71,30 @@ final class StatementText {
     /** Whether the texts are equal, whatever the parameters. */
     boolean hasSameSql(StatementText other) {
         return sql.equals(other.sql);
+    }
+
+    String fingerprint() {
+        return SqlParser.fingerprint(sql);
+    }
+
+    int valuesHash() {
+        return bind == null
+                ? sql.hashCode()
+                : bind.values().stream()
+                        .mapToInt(value -> value.map(Arrays::hashCode).orElse(0))
+                        .reduce(sql.hashCode(), (hash, next) -> 1_000_003 * hash + next);
+    }
+
+    /** A script of its first statements, and another one in place of the rest. For the server. */
+    String replacingFrom(int index, String statement) {
+        return SqlScript.split(sql).stream()
+                .limit(index)
+                .map(piece -> piece.text() + "\n;")
+                .collect(Collectors.joining("", "", statement));
+    }
+
+    String briefSql() {
+        return shortened(Secrets.redactWithData(sql), SQL_CHARS);
     }
 
     /** On one short line. */

@@ -2,6 +2,7 @@ package io.biplane.jdbc.tap;
 
 import io.biplane.jdbc.tap.ConnectionFault.Kind;
 import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sqlserver.pgwire.message.ClientStream.Frame;
 import io.biplane.sqlserver.pgwire.message.ServerStream;
 
@@ -17,11 +18,18 @@ import java.util.List;
  * Stands between the driver and one connection. Bytes pass unchanged, except at a fault.
  *
  * <p>To fail a commit, it changes the request so that the server rolls back, and turns the reply
- * into 40001. The server thus releases the transaction's locks and intents as after a real 40001.
+ * into 40001 or 40003. The server thus releases the transaction's locks and intents as after a real
+ * error. A first write is failed in the same way.
  */
 public final class Tap {
     private static final SqlError INJECTED = SqlError.restart("injected by Chaos.failCommit")
             .hint("Run the whole transaction again.");
+
+    private static final SqlError INJECTED_AT_WRITE =
+            SqlError.restart("injected at the first write").hint(INJECTED.hint());
+
+    private static final SqlError AMBIGUOUS = SqlError.of(
+            SqlState.STATEMENT_COMPLETION_UNKNOWN, "result is ambiguous: injected at the commit");
 
     private static final String RESET = "Connection reset";
 
@@ -33,7 +41,7 @@ public final class Tap {
     /** The server's messages, as the fault has left them, that the client has not read. */
     private final ServerStream edited = new ServerStream();
 
-    /** The request whose commit a fault has changed, until its ReadyForQuery. */
+    /** The request whose reply a fault changes, until its ReadyForQuery. */
     private @Nullable Failing failing;
 
     private record Failing(ConnectionFault fault, Request.Ending ending) {}
@@ -49,7 +57,14 @@ public final class Tap {
     public void write(byte[] source, int offset, int length) throws IOException {
         byte[] bytes = Arrays.copyOfRange(source, offset, offset + length);
         Request request = exchange.sent(bytes).orElse(null);
-        if (request != null) {
+        FirstWrites.Found first = exchange.firstWrite(length).orElse(null);
+        ConnectionFault fault =
+                first == null ? null : taps.takeAtFirstWrite(new Write(log, first.tables(), false));
+        if (first != null && fault != null) {
+            fault.setUnderWay(true);
+            failing = new Failing(fault, Request.Ending.NONE);
+            bytes = first.failing(bytes);
+        } else if (request != null) {
             bytes = struck(request, bytes);
         }
         try {
@@ -72,16 +87,18 @@ public final class Tap {
             exchange.dropped();
             throw reset(fault);
         }
-        if (request.ending() == Request.Ending.AUTO_COMMIT && fault.kind() == Kind.FAIL_COMMIT) {
+        if (fault.kind() == Kind.BEFORE_COMMIT) {
+            fault.strike(log);
+            return bytes;
+        }
+        boolean commits = fault.kind() == Kind.AMBIGUOUS_COMMIT;
+        if (commits || request.ending() == Request.Ending.AUTO_COMMIT) {
             fault.setUnderWay(true);
         } else {
             fault.strike(log);
         }
-        if (fault.kind() == Kind.BEFORE_COMMIT) {
-            return bytes;
-        }
         failing = new Failing(fault, request.ending());
-        return request.failing(bytes);
+        return commits ? bytes : request.failing(bytes);
     }
 
     /** Reads as {@link Wire#read} does. */
@@ -122,10 +139,11 @@ public final class Tap {
         }
     }
 
-    private void pass(Frame frame) throws IOException {
+    /** Returns whether the frame ends a request that has committed writes. */
+    private boolean pass(Frame frame) throws IOException {
         List<String> tables = exchange.received(frame);
         if (tables.isEmpty()) {
-            return;
+            return false;
         }
         Write write = new Write(log, tables, true);
         ConnectionFault fault = taps.takeAfter(write);
@@ -142,6 +160,7 @@ public final class Tap {
             fault.strike(log);
             awaitLink();
         }
+        return true;
     }
 
     private void awaitLink() throws IOException {
@@ -155,23 +174,57 @@ public final class Tap {
 
     private void edit(Frame frame) throws IOException {
         Failing now = failing;
-        if (now != null && isInPlaceOfCommit(frame, now.ending())) {
-            // A statement that has changed no row loses nothing by its rollback.
-            if (!now.fault().isUnderWay() || exchange.hasWritten()) {
-                edited.report(ServerStream.Severity.ERROR, INJECTED);
-                exchange.failed(new ServerError(INJECTED.code(), "injected", "", ""));
+        if (now == null) {
+            pass(frame);
+            forward(frame);
+        } else if (now.fault().kind() == Kind.AMBIGUOUS_COMMIT) {
+            hideCommit(frame, now);
+        } else if (isInPlaceOfCommit(frame, now.ending())) {
+            answerWithError(now);
+        } else {
+            pass(frame);
+            forward(frame);
+            if (now.fault().kind() == Kind.FAIL_COMMIT
+                    && isError(frame, "\0C" + INJECTED.code() + "\0")) {
+                // The server would have retried the unchanged request by itself.
                 strikeIfUnderWay(now.fault());
             }
+        }
+        // A BEGIN that is sent with the first write may have a ReadyForQuery of its own.
+        boolean awaitsMore =
+                now != null && now.ending() == Request.Ending.NONE && !exchange.isAnswered();
+        if (frame.type() == Exchange.READY_FOR_QUERY && !awaitsMore) {
+            endFailing();
+        }
+    }
+
+    private void forward(Frame frame) {
+        edited.begin((char) frame.type()).raw(frame.content()).end();
+    }
+
+    private void answerWithError(Failing now) {
+        // A statement that has changed no row loses nothing by its rollback.
+        if (now.ending() == Request.Ending.AUTO_COMMIT && !exchange.hasWritten()) {
             return;
         }
-        pass(frame);
-        edited.begin((char) frame.type()).raw(frame.content()).end();
-        if (now != null && isError(frame, "\0C" + INJECTED.code() + "\0")) {
-            // The server would have retried the unchanged request by itself.
-            strikeIfUnderWay(now.fault());
+        SqlError error = now.ending() == Request.Ending.NONE
+                ? INJECTED_AT_WRITE
+                : now.fault().kind() == Kind.FAIL_COMMIT ? INJECTED : AMBIGUOUS;
+        edited.report(ServerStream.Severity.ERROR, error);
+        exchange.failed(new ServerError(error.code(), "injected", "", ""));
+        strikeIfUnderWay(now.fault());
+    }
+
+    /** Lets a commit succeed, and answers it with 40003. */
+    private void hideCommit(Frame frame, Failing now) throws IOException {
+        if (pass(frame)) {
+            edited.report(ServerStream.Severity.ERROR, AMBIGUOUS);
+            exchange.hidCommit("answered with " + AMBIGUOUS.code());
+            now.fault().strike(log);
         }
-        if (frame.type() == Exchange.READY_FOR_QUERY) {
-            endFailing();
+        if (frame.type() != Exchange.COMMAND_COMPLETE
+                || now.ending() == Request.Ending.AUTO_COMMIT) {
+            forward(frame);
         }
     }
 

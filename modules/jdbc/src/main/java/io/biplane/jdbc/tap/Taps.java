@@ -1,7 +1,6 @@
 package io.biplane.jdbc.tap;
 
 import io.biplane.jdbc.tap.ConnectionFault.Kind;
-import io.biplane.jdbc.thread.AppProcess;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +32,7 @@ public final class Taps {
     private final List<ConnectionLog> all = new ArrayList<>();
     private final Refusals refusals = new Refusals();
     private Links links = _ -> {};
+    private @Nullable Observer observer;
     private boolean keepsAll;
     private long connectionCount;
     private long commitCount;
@@ -41,6 +41,18 @@ public final class Taps {
     public interface Links {
         /** Blocks like a read while the link of a connection is cut. */
         void await(ConnectionLog connection) throws IOException;
+    }
+
+    /** Sees what the connections do, on the thread that uses each. */
+    public interface Observer {
+        /** A statement is about to be sent. Its result is filled in later. */
+        void sent(ConnectionLog connection, LoggedStatement statement);
+
+        /** A fault of the kinds that suit could strike now. */
+        void offered(Write write, Predicate<Kind> suits);
+
+        /** A transaction has committed writes, even if the client will not learn of it. */
+        void committed(Write write);
     }
 
     /** @param clock nanoseconds since the run's zero */
@@ -67,6 +79,17 @@ public final class Taps {
         this.links = links;
     }
 
+    /** Replaces the observer; null removes it. */
+    public void setObserver(@Nullable Observer observer) {
+        this.observer = observer;
+    }
+
+    void sent(ConnectionLog connection, LoggedStatement statement) {
+        if (observer != null) {
+            observer.sent(connection, statement);
+        }
+    }
+
     Links links() {
         return links;
     }
@@ -75,13 +98,17 @@ public final class Taps {
         return keepsAll;
     }
 
-    long nowNanos() {
+    public long nowNanos() {
         return clock.getAsLong();
     }
 
-    /** Starts to follow a new connection to a node or a load balancer. */
-    public Tap open(long number, String port, @Nullable AppProcess process, Wire wire) {
-        ConnectionLog log = new ConnectionLog(number, port, process, this);
+    /**
+     * Starts to follow a new connection to a node or a load balancer.
+     *
+     * @param instance the name of the application's instance that connects, if it has instances
+     */
+    public Tap open(long number, String port, @Nullable String instance, Wire wire) {
+        ConnectionLog log = new ConnectionLog(number, port, instance, this);
         if (keepsAll) {
             all.add(log);
         }
@@ -135,10 +162,16 @@ public final class Taps {
     ConnectionFault takeBefore(Write write, boolean canFail) {
         return take(write, kind -> switch (kind) {
             case DROP_CONNECTION -> true;
-            case FAIL_COMMIT -> canFail;
+            case FAIL_COMMIT, AMBIGUOUS_COMMIT, AMBIGUOUS_ROLLBACK -> canFail;
             case BEFORE_COMMIT -> write.isCommit();
-            case LOSE_COMMIT_REPLY, AFTER_COMMIT -> false;
+            case LOSE_COMMIT_REPLY, AFTER_COMMIT, FAIL_FIRST_WRITE -> false;
         });
+    }
+
+    /** Counts the first write of an explicit transaction, and takes the fault that is due at it. */
+    @Nullable
+    ConnectionFault takeAtFirstWrite(Write write) {
+        return take(write, Kind.FAIL_FIRST_WRITE::equals);
     }
 
     /** Counts the reply to a commit that has succeeded, and takes the fault that is due at it. */
@@ -148,6 +181,9 @@ public final class Taps {
     }
 
     private @Nullable ConnectionFault take(Write write, Predicate<Kind> suits) {
+        if (observer != null) {
+            observer.offered(write, suits);
+        }
         armed.removeIf(ConnectionFault::isWithdrawn);
         // One that waits for this commit's reply keeps later ones from the commit.
         ConnectionFault due = armed.stream()
@@ -173,6 +209,9 @@ public final class Taps {
     void committed(Write write) {
         commitCount++;
         writtenTables.addAll(write.tables());
+        if (observer != null) {
+            observer.committed(write);
+        }
         commitListeners.forEach(Runnable::run);
     }
 

@@ -99,6 +99,50 @@ class TapTest {
     }
 
     @Test
+    void a_first_write_fails_in_a_script_and_after_a_begin_with_a_reply_of_its_own()
+            throws IOException {
+        Tap tap = connect(1);
+        SqlError missing = SqlError.of(SqlState.SYNTAX_ERROR, Request.MISSING);
+        for (int i = 0; i < 2; i++) {
+            taps.arm(new ConnectionFault(
+                    ConnectionFault.Kind.FAIL_FIRST_WRITE, _ -> true, 0, struck::add));
+        }
+        query(tap, "DELETE FROM auto_committed", "DELETE 1", 'I');
+        assertThat(struck).isEmpty();
+
+        requests.begin('Q').text("BEGIN; DELETE FROM t; COMMIT").end();
+        replies.commandComplete("BEGIN");
+        replies.report(ServerStream.Severity.ERROR, missing);
+        assertThat(exchange(tap, 'E')).contains("C40001").doesNotContain(Request.MISSING);
+        assertThat(forwarded).endsWith("BEGIN\n;EXECUTE " + Request.MISSING + "\0");
+        query(tap, "ROLLBACK", "ROLLBACK", 'I');
+
+        requests.begin('Q').text("BEGIN").end();
+        execute("INSERT INTO t VALUES ($1)", "v");
+        requests.signal('S');
+        replies.commandComplete("BEGIN");
+        replies.begin('Z').u8('T').end();
+        replies.report(ServerStream.Severity.ERROR, missing);
+        assertThat(exchange(tap, 'E')).contains("C40001").doesNotContain(Request.MISSING);
+        assertThat(struck).hasSize(2);
+        assertThat(lines()).endsWith("INSERT INTO t VALUES ($1) ['v'] -> ERROR 40001 injected");
+    }
+
+    @Test
+    void an_ambiguous_commit_is_answered_with_40003_alone_and_counts() throws IOException {
+        Tap tap = connect(1);
+        taps.arm(new ConnectionFault(
+                ConnectionFault.Kind.AMBIGUOUS_COMMIT, _ -> true, 0, struck::add));
+        beginAndWrite(tap);
+        requests.begin('Q').text("COMMIT").end();
+        replies.commandComplete("COMMIT");
+        assertThat(exchange(tap, 'I')).contains("C40003").doesNotContain("COMMIT");
+        assertThat(forwarded).contains("COMMIT");
+        assertThat(taps.commitCount()).isOne();
+        assertThat(lines()).endsWith("COMMIT -> committed; answered with 40003");
+    }
+
+    @Test
     void secrets_are_masked_and_long_texts_cut() throws IOException {
         Tap tap = connect(1);
         query(tap, "UPDATE users SET password_hash = 'hunter2' WHERE id = 1", "UPDATE 1", 'I');
