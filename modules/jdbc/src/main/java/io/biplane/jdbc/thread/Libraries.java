@@ -5,6 +5,7 @@ import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -56,6 +57,15 @@ public final class Libraries {
                 && haveStarted(thread)
                 && !thread.canRun()
                 && Arrays.stream(thread.thread().getStackTrace()).noneMatch(this::isOfProject);
+    }
+
+    /** The innermost frame of the calling thread that is in the project's own source. */
+    public Optional<StackTraceElement> ownFrame() {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames -> frames.filter(frame -> isOfProject(frame.getDeclaringClass()))
+                        .filter(frame -> frame.getLineNumber() > 0)
+                        .findFirst())
+                .map(StackWalker.StackFrame::toStackTraceElement);
     }
 
     private boolean isOfProject(StackTraceElement frame) {
