@@ -65,7 +65,10 @@ public final class BiplaneExtension
         if (plan.test().isApplication()) {
             Extensions.removeTimeout(context);
         }
-        return invocations(search, context).onClose(Extensions.setAside(context));
+        Stream<TestTemplateInvocationContext> invocations = EveryCommit.isAskedFor(context)
+                ? Stream.of(new EveryCommit(plan, search.claims(), context))
+                : invocations(search, context);
+        return invocations.onClose(Extensions.setAside(context));
     }
 
     private static Stream<TestTemplateInvocationContext> invocations(

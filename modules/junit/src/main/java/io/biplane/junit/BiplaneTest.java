@@ -73,4 +73,11 @@ public @interface BiplaneTest {
      * the machine.
      */
     String budget() default "";
+
+    /**
+     * With {@code EVERY_COMMIT}, the test has one seed and no faults of its own. It runs once for
+     * each kind of fault at each transaction that the application commits, and fails if a write is
+     * applied twice, lost or retried wrongly: see docs/every-commit.md.
+     */
+    Faults faults() default Faults.OWN;
 }

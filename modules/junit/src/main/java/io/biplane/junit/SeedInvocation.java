@@ -225,8 +225,11 @@ record SeedInvocation(
     static Run reported(TestPlan plan, Trial trial, long seed, Part part, Path folder) {
         try {
             Folders.makeEmpty(folder);
-            TestFolder.mark(folder, FailureText.replay(plan.test(), seed, part));
+            TestFolder.mark(folder, trial.replay(seed, part));
             Run run = trial.run(seed, part, Optional.of(folder));
+            if (plan.commits().isMissing()) {
+                return reported(plan, trial, seed, part, folder);
+            }
             if (run.result().run().isPresent()) {
                 for (ReportWriter writer : ReportWriter.installed()) {
                     writer.write(run.result().run().get(), folder);

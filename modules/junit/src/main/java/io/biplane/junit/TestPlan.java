@@ -11,6 +11,7 @@ import io.biplane.junit.seeds.OrphanedSeeds;
 import io.biplane.junit.seeds.Setting;
 import io.biplane.junit.shrink.Part;
 import io.biplane.junit.shrink.PartText;
+import io.biplane.junit.sim.CommitCount;
 import io.biplane.junit.sim.Injected;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.schema.BadValue;
@@ -41,13 +42,15 @@ import java.util.function.Predicate;
  * @param range which seeds run
  * @param folders where files go
  * @param knownBug which one its seeds are there to show; empty when they have to hold
+ * @param commits of a test with random faults; a run counts them when they are first needed
  */
 record TestPlan(
         TestName test,
         TestScenario scenario,
         SeedRange range,
         Folders folders,
-        Optional<ExpectedToFail> knownBug) {
+        Optional<ExpectedToFail> knownBug,
+        CommitCount commits) {
     /**
      * Which seeds run.
      *
@@ -137,7 +140,8 @@ record TestPlan(
                         budget(name, test.budget()),
                         seed.isPresent() && only.isEmpty() && part.isBlank()),
                 Folders.of(context),
-                AnnotationSupport.findAnnotation(method, ExpectedToFail.class));
+                AnnotationSupport.findAnnotation(method, ExpectedToFail.class),
+                new CommitCount());
     }
 
     /**

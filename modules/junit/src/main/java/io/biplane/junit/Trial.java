@@ -81,21 +81,48 @@ final class Trial {
     private final Claims claims;
 
     private final long limitNanos;
+    private final TestBody.Phases phases;
+
+    /** Repeats the run, if its seed and part do not. */
+    private final Optional<String> command;
 
     Trial(TestPlan plan, TestBody body, Claims claims) {
-        this(plan, body, claims, Long.MAX_VALUE);
+        this(plan, body, claims, Long.MAX_VALUE, plan.commits(), Optional.empty());
     }
 
-    private Trial(TestPlan plan, TestBody body, Claims claims, long limitNanos) {
+    private Trial(
+            TestPlan plan,
+            TestBody body,
+            Claims claims,
+            long limitNanos,
+            TestBody.Phases phases,
+            Optional<String> command) {
         this.plan = plan;
         this.body = body;
         this.claims = claims;
         this.limitNanos = limitNanos;
+        this.phases = phases;
+        this.command = command;
     }
 
     /** The same, with the test cut short where it lets time go beyond an instant. */
     Trial within(long nanos) {
-        return new Trial(plan, body, claims, nanos);
+        return new Trial(plan, body, claims, nanos, phases, command);
+    }
+
+    /** The same, with other actions between the parts of an application's test. */
+    Trial with(TestBody.Phases actions) {
+        return new Trial(plan, body, claims, limitNanos, actions, command);
+    }
+
+    /** The command that repeats a run. */
+    String replay(long seed, Part part) {
+        return command.orElseGet(() -> FailureText.replay(plan.test(), seed, part));
+    }
+
+    /** The same, with another command in its report. */
+    Trial repeatedBy(String replay) {
+        return new Trial(plan, body, claims, limitNanos, phases, Optional.of(replay));
     }
 
     /**
@@ -135,9 +162,23 @@ final class Trial {
     /**
      * Some of a seed's run.
      *
-     * @param folder where a full report is wanted; it exists
+     * @param folder where a full report is wanted; it exists. Empty it and run again if the test's
+     *     commits are missing afterwards.
      */
     Run run(long seed, Part part, Optional<Path> folder) {
+        // Always with seed 1 and after another run, so that a replay counts as the search did.
+        plan.commits()
+                .count(counter -> new Trial(plan, body, new Claims())
+                        .with(counter)
+                        .runOnce(1, Part.WHOLE, Optional.empty()));
+        boolean wasCounted = plan.commits().isKnown();
+        Run run = runOnce(seed, part, folder);
+        boolean lacksFaults =
+                !wasCounted && (plan.commits().isMissing() || plan.commits().isKnown());
+        return lacksFaults && folder.isEmpty() ? run(seed, part, folder) : run;
+    }
+
+    private Run runOnce(long seed, Part part, Optional<Path> folder) {
         return QuietLogs.during(() -> SeedThread.call(
                 plan.test() + ": seed " + seed,
                 () -> body.times().measure(() -> runHere(seed, part, folder))));
@@ -356,7 +397,7 @@ final class Trial {
                     file.file(),
                     FailureText.build(),
                     List.of(),
-                    Optional.of(FailureText.replay(plan.test(), seed, part)));
+                    Optional.of(replay(seed, part)));
         } catch (InvalidScenario drawn) {
             throw TestPlan.refused(
                     plan.test(),
@@ -422,7 +463,7 @@ final class Trial {
                     claims,
                     trace,
                     plan.test().isApplication()
-                            ? RunningTest.asApplication(plan.test().type(), body)
+                            ? RunningTest.asApplication(plan.test().type(), body, phases)
                             : body::run);
             boolean isCutShort = trace.isCutShort();
             if (isCutShort) {

@@ -109,9 +109,9 @@ public final class Baseline {
                 .flatMap(transaction -> transaction.tables().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
         if (written.isEmpty()) {
-            return Optional.of("the application committed no write during the test. Set-up, Sql,"
-                    + " schema changes and transactions that roll back, as in a @Transactional"
-                    + " test, are not struck: call code that commits");
+            return Optional.of(
+                    "the application committed no write during the test. Set-up, Sql,"
+                            + " schema changes and transactions that roll back are not struck: call code that commits");
         }
         if (expected.stream()
                 .anyMatch(rows ->

@@ -64,6 +64,22 @@ public final class TestBody {
         void run() throws Throwable;
     }
 
+    /** Actions between the parts of a test. */
+    public interface Phases {
+        Phases NONE = new Phases() {};
+
+        /** Before a framework starts the application. */
+        default void beforeStart() {}
+
+        /** When the instance exists, and before {@code @BeforeEach}. */
+        default void beforeSetUp() {}
+
+        default void beforeMethod() {}
+
+        /** Also if the method has thrown, or was not called. It must not throw. */
+        default void afterMethod() {}
+    }
+
     private interface Callback<T> {
         void call(T extension, ExtensionContext context) throws Exception;
     }
@@ -77,13 +93,13 @@ public final class TestBody {
      * @return what was thrown, as {@link AlsoFailed#firstOf} tells it
      */
     public Optional<Throwable> run() {
-        return run(() -> {});
+        return run(Phases.NONE);
     }
 
-    /** The same, with an action between the test method and what comes after it. */
-    public Optional<Throwable> run(Runnable afterMethod) {
+    /** The same, with actions in between. */
+    public Optional<Throwable> run(Phases phases) {
         try (var _ = SeedTimes.of(SeedTimes.Phase.TEST)) {
-            return runSeed(afterMethod);
+            return runSeed(phases);
         }
     }
 
@@ -92,20 +108,22 @@ public final class TestBody {
         return times;
     }
 
-    private Optional<Throwable> runSeed(Runnable afterMethod) {
+    private Optional<Throwable> runSeed(Phases phases) {
         SeedContext seed = new SeedContext(
                 context,
                 frameworks.stream()
                         .map(framework -> Namespace.create(framework.extension()))
                         .toList());
         if (attempt(seed, () -> {
+            phases.beforeStart();
             for (Framework framework : frameworks) {
                 framework.begin(seed.view(), TestElements.of(context).classes());
             }
             instantiate(seed);
+            phases.beforeSetUp();
             seed.instances.forEach(instance -> invokeOwn(seed, instance, BeforeAll.class));
         })) {
-            runTest(seed, afterMethod);
+            runTest(seed, phases);
             seed.instances
                     .reversed()
                     .forEach(instance ->
@@ -130,7 +148,7 @@ public final class TestBody {
                 .forEach(method -> seed.invoker().invoke(method, instance));
     }
 
-    private void runTest(SeedContext seed, Runnable afterMethod) {
+    private void runTest(SeedContext seed, Phases phases) {
         if (before(seed, BeforeEachCallback.class, BeforeEachCallback::beforeEach)) {
             if (attempt(seed, () -> {
                 for (Object instance : seed.instances) {
@@ -138,7 +156,7 @@ public final class TestBody {
                             .forEach(method -> seed.invoker().invoke(method, instance));
                 }
             })) {
-                runMethod(seed, afterMethod);
+                runMethod(seed, phases);
             }
             for (Object instance : seed.instances.reversed()) {
                 methods(instance, AfterEach.class, HierarchyTraversalMode.BOTTOM_UP)
@@ -149,17 +167,20 @@ public final class TestBody {
         after(seed, AfterEachCallback.class, AfterEachCallback::afterEach);
     }
 
-    private void runMethod(SeedContext seed, Runnable afterMethod) {
+    private void runMethod(SeedContext seed, Phases phases) {
         if (before(
                 seed,
                 BeforeTestExecutionCallback.class,
                 BeforeTestExecutionCallback::beforeTestExecution)) {
             Method test = context.getRequiredTestMethod();
             Optional<Runnable> endTimeout = MethodTimeout.of(context).map(Watchdog::limit);
-            attempt(seed, () -> seed.invoker().invoke(test, seed.instances.getLast()));
+            attempt(seed, () -> {
+                phases.beforeMethod();
+                seed.invoker().invoke(test, seed.instances.getLast());
+            });
             endTimeout.ifPresent(Runnable::run);
         }
-        afterMethod.run();
+        phases.afterMethod();
         after(
                 seed,
                 AfterTestExecutionCallback.class,

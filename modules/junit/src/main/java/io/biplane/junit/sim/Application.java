@@ -3,6 +3,7 @@ package io.biplane.junit.sim;
 import io.biplane.jdbc.socket.Login;
 import io.biplane.jdbc.socket.Sockets;
 import io.biplane.jdbc.substitute.SimThreadPool;
+import io.biplane.jdbc.tap.Taps;
 import io.biplane.jdbc.thread.Priorities;
 import io.biplane.jdbc.thread.RunEnded;
 import io.biplane.jdbc.thread.Turns;
@@ -61,6 +62,7 @@ final class Application implements VirtualTime, Sockets.Listener {
     private final ApplicationFaults faults;
     private final ExecutorService threads = newExecutor();
     private final Logins logins = new Logins();
+    private Runnable limitCheck = () -> {};
 
     private Application(RunningTest test) {
         DrivenRun run = test.run();
@@ -126,6 +128,19 @@ final class Application implements VirtualTime, Sockets.Listener {
 
     ApplicationFaults faults() {
         return faults;
+    }
+
+    Taps taps() {
+        return sockets.taps();
+    }
+
+    Turns turns() {
+        return turns;
+    }
+
+    /** Runs a check whenever time is to pass. What it throws ends the run. */
+    void setLimit(Runnable check) {
+        limitCheck = check;
     }
 
     Instances instances() {
@@ -213,6 +228,7 @@ final class Application implements VirtualTime, Sockets.Listener {
 
     @Override
     public void advance(long limitNanos, BooleanSupplier isDone) {
+        limitCheck.run();
         followLogs.run();
         long limit = Math.min(limitNanos, (nowNanos() / STEP_NANOS + 1) * STEP_NANOS);
         long last = zeroNanos + Math.min(limit, test.trace().untilNanos());

@@ -44,6 +44,7 @@ final class ApplicationFaults {
     private final ConnectionReport report;
     private final ConnectionSteps steps;
     private final List<Armed> armed = new ArrayList<>();
+    private CommitCount commits = new CommitCount();
     private @Nullable RandomFaults randomFaults;
 
     ApplicationFaults(
@@ -139,6 +140,22 @@ final class ApplicationFaults {
         });
     }
 
+    /** Whether the test has asked for any. */
+    boolean hasAny() {
+        return !armed.isEmpty() || randomFaults != null;
+    }
+
+    /** Makes a step of a fault that is armed elsewhere, when it strikes a connection. */
+    Consumer<ConnectionLog> stepOf(String word) {
+        return connection ->
+                steps.struck(test.trace().nextStep(), ConnectionSteps.factsOf(word), connection);
+    }
+
+    /** Sets the test's number of commits for {@link #random}. */
+    void spreadOver(CommitCount count) {
+        commits = count;
+    }
+
     /** Lets the seed choose faults from now on. */
     Fault random() {
         if (randomFaults == null) {
@@ -146,7 +163,11 @@ final class ApplicationFaults {
                     test,
                     new RandomPlan(
                             simulation.random("application.faults"),
-                            simulation.random("application.instance-faults")),
+                            simulation.random("application.instance-faults"),
+                            RandomPlan.firstGap(
+                                    test.run().scenario().seed(),
+                                    commits.known().orElse(0))),
+                    commits,
                     turns,
                     taps,
                     report,

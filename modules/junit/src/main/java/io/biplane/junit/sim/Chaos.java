@@ -58,7 +58,8 @@ public interface Chaos extends InstanceFaults {
      * Lets the seed choose faults until the test method ends: lost replies to commits, commits that
      * fail with 40001, dropped connections, and nodes that are killed, paused or stopped for up to
      * three seconds. Each is a step of its own. At most two strike within ten virtual seconds, so
-     * that a transaction succeeds by its third attempt.
+     * that a transaction succeeds by its third attempt. One run without these faults counts the
+     * test's commits first, and the seeds spread their faults over all of them.
      *
      * <p>If the test has {@link Apps instances}, half of the faults are {@link InstanceFaults} of 1
      * to 40 seconds, one at a time.

@@ -25,11 +25,11 @@ final class ConnectionSteps {
     }
 
     static VerbFacts factsOf(ConnectionFault.Kind kind) {
-        return new VerbFacts(
-                kind.name().toLowerCase(Locale.ROOT),
-                VerbFacts.Course.MOMENT,
-                true,
-                VerbFacts.Effect.NONE);
+        return factsOf(kind.name().toLowerCase(Locale.ROOT));
+    }
+
+    static VerbFacts factsOf(String word) {
+        return new VerbFacts(word, VerbFacts.Course.MOMENT, true, VerbFacts.Effect.NONE);
     }
 
     void struck(String id, VerbFacts facts, ConnectionLog connection) {

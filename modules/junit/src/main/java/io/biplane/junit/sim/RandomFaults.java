@@ -58,6 +58,10 @@ final class RandomFaults implements Fault {
     private final ConnectionReport report;
     private final ConnectionSteps steps;
     private final RandomPlan plan;
+    private final CommitCount commits;
+
+    /** Whether this run only counts, and injects nothing. */
+    private final boolean isCounting;
 
     /** Those at the current number of commits, and earlier ones that are still under way. */
     private final List<ConnectionFault> armed = new ArrayList<>();
@@ -67,7 +71,10 @@ final class RandomFaults implements Fault {
 
     private RandomPlan.Entry next;
 
-    /** The {@link Taps#commitCount} at which {@link #next} is armed. */
+    /** How many commits have succeeded while it was on. */
+    private long place;
+
+    /** The {@link #place} at which {@link #next} is armed. */
     private long nextPlace;
 
     private long calmUntilNanos;
@@ -77,6 +84,7 @@ final class RandomFaults implements Fault {
     RandomFaults(
             RunningTest test,
             RandomPlan plan,
+            CommitCount commits,
             Turns turns,
             Taps taps,
             ConnectionReport report,
@@ -88,14 +96,24 @@ final class RandomFaults implements Fault {
         this.steps = steps;
         this.plan = plan;
         this.next = plan.next();
-        taps.onCommitted(this::armDue);
+        this.nextPlace = next.gap();
+        this.commits = commits;
+        this.isCounting = !commits.isKnown();
+        taps.onCommitted(this::onCommitted);
+    }
+
+    private void onCommitted() {
+        if (isOn) {
+            commits.saw(++place);
+        }
+        armDue();
     }
 
     void start() {
         if (!isOn) {
             isOn = true;
             test.claims().add(CLAIM, false);
-            nextPlace = taps.commitCount() + next.gap();
+            commits.saw(place);
             armDue();
         }
     }
@@ -109,7 +127,7 @@ final class RandomFaults implements Fault {
     private void armDue() {
         armed.forEach(ConnectionFault::withdraw);
         armed.removeIf(fault -> !fault.isUnderWay());
-        while (isOn && nextPlace == taps.commitCount()) {
+        while (isOn && !isCounting && nextPlace == place) {
             String id = TestTrace.randomStep(next.number());
             if (test.trace().typed(id, "").isPresent()) {
                 armed.add(fault(id, next));

@@ -5,19 +5,20 @@ import io.biplane.scenario.timeline.InstanceFault;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * The endless list of faults that one seed has for {@link Chaos#random}. It does not depend on what
- * the application does. All weights and ranges are our choice.
+ * The endless list of faults that one seed has for {@link Chaos#random}. Only the place of the
+ * first depends on the application. All weights and ranges are our choice.
  */
 @NullMarked
 final class RandomPlan {
-    /**
-     * Each seed spaces its faults by up to one of these numbers of commits. The length of a test is
-     * not known beforehand, and most tests are short.
-     */
+    /** Steps of this share of a circle leave the most even gaps, however many are taken. */
+    private static final double GOLDEN_SHARE = 0.618;
+
+    /** Each seed spaces its later faults by up to one of these numbers of commits. */
     private static final List<Integer> SPACINGS = List.of(1, 2, 2, 4, 4, 8, 16, 64);
 
     /** A kind is chosen as often as it stands here. */
@@ -68,6 +69,7 @@ final class RandomPlan {
     private final SimRandom random;
     private final SimRandom instances;
     private final int spacing;
+    private final long firstGap;
     private int count;
 
     /** What happens. */
@@ -89,7 +91,7 @@ final class RandomPlan {
      * @param outage used by the faults of nodes only
      * @param ofInstance takes its place in a test with instances
      */
-    record Entry(int number, int gap, Kind kind, Outage outage, Optional<OfInstance> ofInstance) {}
+    record Entry(int number, long gap, Kind kind, Outage outage, Optional<OfInstance> ofInstance) {}
 
     /**
      * A fault of the instance that commits.
@@ -108,17 +110,37 @@ final class RandomPlan {
      */
     record Outage(long delayNanos, long millis, boolean isOfGateway, int node) {}
 
-    RandomPlan(SimRandom random, SimRandom instances) {
+    RandomPlan(SimRandom random, SimRandom instances, long firstGap) {
+        this.firstGap = firstGap;
         this.instances = instances;
         this.random = random;
         this.spacing = SPACINGS.get(random.nextInt(SPACINGS.size()));
     }
 
+    /**
+     * How many of a test's commits precede a seed's first fault. As many seeds in a row as there
+     * are commits begin at each of them once, and fewer are spread evenly. Independent choices
+     * would miss some.
+     */
+    static long firstGap(long seed, long commits) {
+        if (commits <= 1) {
+            return 0;
+        }
+        long stride = Math.round(commits * GOLDEN_SHARE);
+        while (BigInteger.valueOf(stride).gcd(BigInteger.valueOf(commits)).longValue() != 1) {
+            stride++;
+        }
+        // Each round is shifted, so that a commit meets both odd and even seeds.
+        long round = Math.floorDiv(seed - 1, commits);
+        return Math.floorMod(Math.floorMod(seed - 1, commits) * stride + round, commits);
+    }
+
     Entry next() {
         count++;
+        int gap = random.nextInt(spacing + 1);
         return new Entry(
                 count,
-                random.nextInt(count == 1 ? spacing : spacing + 1),
+                count == 1 ? firstGap : gap,
                 KINDS.get(random.nextInt(KINDS.size())),
                 new Outage(
                         random.nextLong(DELAY_NANOS_MAX),

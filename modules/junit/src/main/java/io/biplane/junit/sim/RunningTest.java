@@ -135,18 +135,12 @@ public final class RunningTest {
                 Stream.concat(failure.stream(), here.complaints.stream()).toList());
     }
 
-    /**
-     * The same test with application threads and JDBC connections, for {@link #lead}. Random faults
-     * end with the test method, since the code that cleans up after it makes no retries.
-     */
-    public static Supplier<Optional<Throwable>> asApplication(Class<?> type, TestBody body) {
+    /** The same test with application threads and JDBC connections, for {@link #lead}. */
+    public static Supplier<Optional<Throwable>> asApplication(
+            Class<?> type, TestBody body, TestBody.Phases phases) {
         return () -> {
             here().isApplication = true;
-            return RunZone.during(() -> Application.run(
-                    here(),
-                    type,
-                    () -> body.run(() -> Optional.ofNullable(Application.current())
-                            .ifPresent(application -> application.faults().stopRandom()))));
+            return RunZone.during(() -> Application.run(here(), type, () -> body.run(phases)));
         };
     }
 
