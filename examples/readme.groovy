@@ -38,7 +38,8 @@ def shown = (readme =~ /(?s)```\n(mvn test -Dtest=[^\n]*)\n```\n\n```\n(.*?)```/
 def messages = cases.collectMany { (it.skipped.list() + it.failure.list())*.text() }
 assert shown.size() == messages.size() : "$project shows ${shown.size()} failures, and has ${messages.size()}"
 shown.each { failure ->
-    assert messages.any { it.contains("${failure.command}\n${failure.said}") } : "$project shows\n${failure.said}and says\n$messages"
+    // A seed's failure begins with its command, and a finding has it after the story.
+    assert messages.any { it.contains("${failure.command}\n${failure.said}") || it.contains(failure.said) && it.contains("repeat  ${failure.command}\n") } : "$project shows\n${failure.said}and says\n$messages"
 }
 
 // Where the build has typed that command too, the report is of that run, and the seed is red.
