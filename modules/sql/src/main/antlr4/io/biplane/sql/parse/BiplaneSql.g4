@@ -293,7 +293,7 @@ columnAction
     : SET DEFAULT expr
     | DROP DEFAULT
     | (SET | DROP) NOT NULL
-    | (SET data=name)? TYPE typeName (USING expr)?
+    | (SET data=name)? TYPE typeName columnCollation? (USING expr)?
     | onUpdateChange
     | visibilityChange
     | dropStored

@@ -22,6 +22,7 @@ import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.array.SqlArray;
 import io.biplane.sql.typing.ArrayForms;
 import io.biplane.sql.typing.Coercion;
+import io.biplane.sql.typing.MixedNumbers;
 import io.biplane.sql.typing.Parameters;
 import io.biplane.sql.typing.TypeNames;
 import io.biplane.sql.typing.UserTypes;
@@ -117,6 +118,9 @@ final class ExprBinder {
     /** The value of {@code expr} for a column, whose type {@code ARRAY[]} takes. */
     Scalar assigned(Expr expr, ColumnDescriptor column) {
         Scalar value = isEmptyArray(expr) ? emptyArray(expr, Stream.of(column.type())) : bind(expr);
+        if (!parameters.isOfStoredText()) {
+            MixedNumbers.checkQuotient(expr, value, column.type().kind());
+        }
         return coercion.assign(value, column, expr.position());
     }
 

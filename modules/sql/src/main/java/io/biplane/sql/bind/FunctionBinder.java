@@ -296,8 +296,9 @@ final class FunctionBinder {
             throw undefined(call, List.of());
         }
         String name = call.name().toUpperCase(Locale.ROOT);
-        return coercion.sameType(
-                exprs.bind(call.arguments()), name, Positions.starts(call.arguments()));
+        List<Scalar> bound = exprs.bind(call.arguments());
+        coercion.checkArguments(call, bound);
+        return coercion.sameType(bound, name, Positions.starts(call.arguments()));
     }
 
     private Scalar extreme(Expr.FunctionCall call, int sign) {

@@ -10,6 +10,8 @@ import java.util.Locale;
 
 /** Literals and placeholders. Its only state is the highest placeholder it met. */
 final class LiteralBuilder {
+    static final int SMALL_MAX = 9_999_999;
+
     /** Source: the PostgreSQL protocol counts parameters in 16 bits. */
     private static final int PLACEHOLDER_MAX = 65_535;
 
@@ -37,8 +39,12 @@ final class LiteralBuilder {
 
     /** A number in a type's parentheses. */
     int smallNumber(Token token) {
+        return number(token, SMALL_MAX);
+    }
+
+    int number(Token token, int max) {
         String text = token.getText();
-        if (text.length() > 7) {
+        if (text.length() > 10 || Long.parseLong(text) > max) {
             throw new SqlException(
                     SqlState.INVALID_PARAMETER_VALUE,
                     "number " + text + " is too large here",

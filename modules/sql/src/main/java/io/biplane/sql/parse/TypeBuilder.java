@@ -37,10 +37,12 @@ final class TypeBuilder {
                     Names.position(context));
         }
         List<Integer> arguments = new ArrayList<>();
-        for (TerminalNode number : context.INTEGER()) {
-            arguments.add(literals.smallNumber(number.getSymbol()));
-        }
         String name = name(context);
+        // Django's adapter casts to a precision of over two billion.
+        int max = name.matches("numeric|dec(imal)?") ? Integer.MAX_VALUE : LiteralBuilder.SMALL_MAX;
+        for (TerminalNode number : context.INTEGER()) {
+            arguments.add(literals.number(number.getSymbol(), max));
+        }
         // CHAR is CHAR(1). Source: PostgreSQL 15 manual §8.3.
         if (name.equals("char") && arguments.isEmpty()) {
             arguments.add(1);

@@ -64,7 +64,10 @@ final class Definitions {
         return (index.isPrimary() ? "PRIMARY KEY (" : "UNIQUE (")
                 + columnNames(relation.table(), key)
                 + ")"
-                + stored(relation.table(), index);
+                + stored(relation.table(), index)
+                + index.predicate()
+                        .map(sql -> " WHERE (" + Unparser.bare(sql) + ")")
+                        .orElse("");
     }
 
     private static String columnNames(TableDescriptor table, List<Integer> ordinals) {

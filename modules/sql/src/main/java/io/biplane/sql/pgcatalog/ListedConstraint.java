@@ -56,7 +56,8 @@ public record ListedConstraint(
         }
         for (Relation relation : Relations.indexes(table)) {
             Relation.Index index = relation.index().orElseThrow();
-            if (index.isConstraint()) {
+            // In CockroachDB that includes partial and expression indexes.
+            if (index.isUnique()) {
                 all.add(new ListedConstraint(
                         relation.oid(),
                         relation.name(),

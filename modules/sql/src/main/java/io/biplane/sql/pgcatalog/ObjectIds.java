@@ -16,7 +16,8 @@ public final class ObjectIds {
     static final long INFORMATION_SCHEMA = 13_207;
 
     static final long HEAP = 2;
-    static final long BTREE = 403;
+    static final long PREFIX = 403;
+    static final long INVERTED = 2742;
     static final long DEFAULT_TABLESPACE = 1663;
     static final long DEFAULT_COLLATION = 100;
 

@@ -32,11 +32,6 @@ record Relation(
             boolean isValid,
             boolean isInverted,
             List<String> expressions) {
-        /** Whether it is a constraint, too, as each unique index is in CockroachDB. */
-        boolean isConstraint() {
-            return isUnique && predicate.isEmpty() && expressions.isEmpty();
-        }
-
         /** Positions in the table of all columns, those of the key first. */
         List<Integer> ordinals() {
             List<Integer> all = new ArrayList<>();

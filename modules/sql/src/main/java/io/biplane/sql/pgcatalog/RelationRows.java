@@ -50,7 +50,11 @@ final class RelationRows {
                     SqlRole.oidOf(relation.table().acl().owner()),
                     isView || kind(relation).equals("S")
                             ? 0
-                            : relation.isIndex() ? ObjectIds.BTREE : ObjectIds.HEAP,
+                            : relation.index()
+                                    .map(index -> index.isInverted()
+                                            ? ObjectIds.INVERTED
+                                            : ObjectIds.PREFIX)
+                                    .orElse(ObjectIds.HEAP),
                     isView ? 0 : relation.oid(),
                     relation.isIndex() ? 0.0 : -1.0,
                     !catalog.relations().indexesOf(relation).isEmpty(),

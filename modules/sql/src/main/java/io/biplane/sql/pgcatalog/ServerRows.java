@@ -70,11 +70,12 @@ final class ServerRows {
                 .row(ObjectIds.DEFAULT_TABLESPACE, "pg_default", ObjectIds.ROOT);
     }
 
-    /** How rows are kept: both words are what clients look for, neither says what Biplane does. */
+    /** CockroachDB's names, by which its adapters recognize an ordinary index. */
     static void accessMethods(RowWriter out) {
         out.columns("oid", "amname", "amtype")
                 .row(ObjectIds.HEAP, "heap", "t")
-                .row(ObjectIds.BTREE, "btree", "i");
+                .row(ObjectIds.PREFIX, "prefix", "i")
+                .row(ObjectIds.INVERTED, "inverted", "i");
     }
 
     /** Those that COLLATE takes. Source: {@code pg_collation.dat}. */

@@ -26,8 +26,8 @@ final class DecimalKind extends Kind {
     private static final MathContext QUOTIENT = new MathContext(20, RoundingMode.HALF_UP);
     /** Bounds exponents, so that a short text cannot ask for gigabytes of digits. Our choice. */
     private static final int SCALE_MAX = 10_000;
-    /** Of a declared type. Source: PostgreSQL 15 manual §8.1.2. */
-    private static final int WIDTH_MAX = 1_000;
+    /** Of a declared type, whose precision has no limit. Source: PostgreSQL 15 manual §8.1.2. */
+    private static final int DECLARED_SCALE_MAX = 1_000;
     /** Of a product, which doubles them. Source: the same, for digits before the point. */
     private static final int DIGITS_MAX = 131_072;
     /** Of a text, whose reading takes quadratic time: all digits, signs, point and exponent. */
@@ -206,10 +206,10 @@ final class DecimalKind extends Kind {
                 : new BigDecimal(new BigInteger(digits), scale);
     }
 
-    /** Digits in all, and behind the point. */
+    /** Digits in all, as far as 15 bits hold them, and behind the point. */
     @Override
     public int modifier(int width, int scale) {
-        return width << Short.SIZE | scale;
+        return Math.min(width, Short.MAX_VALUE) << Short.SIZE | scale;
     }
 
     @Override
@@ -224,7 +224,7 @@ final class DecimalKind extends Kind {
     public Optional<SqlType> withModifiers(List<Integer> modifiers) {
         int width = modifiers.get(0);
         int scale = modifiers.size() > 1 ? modifiers.get(1) : 0;
-        return width > 0 && width <= WIDTH_MAX && scale <= width
+        return width > 0 && scale <= Math.min(width, DECLARED_SCALE_MAX)
                 ? Optional.of(new SqlType(this, width, scale))
                 : Optional.empty();
     }

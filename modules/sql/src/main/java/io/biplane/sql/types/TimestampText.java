@@ -27,7 +27,7 @@ public final class TimestampText {
     private static final Pattern FORM = Pattern.compile(
             "(\\d{4,6}-\\d{1,2}-\\d{1,2})"
                     + "(?:[ T]+(\\d{1,2}):(\\d{2})(?::(\\d{2})(?:\\.(\\d{1,9}))?)?)?"
-                    + "\\s*(Z|UTC|[+-]\\d{1,2}(?::?\\d{2})?)?( BC)?",
+                    + "\\s*(Z|UTC|[+-]\\d{1,2}(?::\\d{2}:\\d{2}|:?\\d{2})?)?( BC)?",
             Pattern.CASE_INSENSITIVE);
 
     private TimestampText() {}
@@ -111,12 +111,15 @@ public final class TimestampText {
         if (Character.isLetter(zone.charAt(0))) {
             return 0;
         }
-        String digits = zone.substring(1).replace(":", "");
+        String[] parts = zone.substring(1).split(":");
+        // Local mean time, which zones have for early dates, is no whole number of minutes off.
+        int rest = parts.length > 2 ? Integer.parseInt(parts[2]) : 0;
+        String digits = parts.length > 1 ? parts[0] + parts[1] : parts[0];
         int hours = Integer.parseInt(
                 digits.length() > 2 ? digits.substring(0, digits.length() - 2) : digits);
         int minutes =
                 digits.length() > 2 ? Integer.parseInt(digits.substring(digits.length() - 2)) : 0;
-        long seconds = hours * 3_600L + minutes * 60L;
+        long seconds = hours * 3_600L + minutes * 60L + rest;
         return zone.charAt(0) == '-' ? -seconds : seconds;
     }
 

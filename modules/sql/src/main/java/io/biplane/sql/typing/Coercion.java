@@ -1,5 +1,6 @@
 package io.biplane.sql.typing;
 
+import io.biplane.sql.ast.Expr.FunctionCall;
 import io.biplane.sql.ast.Expr.BinaryOperator;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.error.SqlException;
@@ -23,6 +24,7 @@ import io.biplane.sql.types.Null;
 import io.biplane.sql.types.OperatorSignature;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.enums.EnumType;
+import io.biplane.sql.types.json.JsonbKind;
 import io.biplane.sql.types.registry.Types;
 
 import java.util.ArrayList;
@@ -169,9 +171,8 @@ public final class Coercion {
             MixedNumbers.check(operator.symbol(), left, right, position);
         }
         boolean isOpen = a == Kind.UNKNOWN && b == Kind.UNKNOWN;
-        Kind assumed = operator == BinaryOperator.CONCAT ? Kind.STRING : Kind.INT8;
         Optional<OperatorSignature> known =
-                Types.infix(operator.symbol(), isOpen ? assumed : a, isOpen ? assumed : b);
+                isOpen ? ofUntyped(operator) : Types.infix(operator.symbol(), a, b);
         if (known.isEmpty() && operator == BinaryOperator.CONCAT && areTexts(a, b)) {
             return operator(
                     operator, text(left, places.left()), text(right, places.right()), places);
@@ -182,6 +183,21 @@ public final class Coercion {
                 List.of(
                         as(left, found.left().orElseThrow(), places.left()),
                         as(right, found.right(), places.right()))));
+    }
+
+    /** Fails with 22023 if CockroachDB finds no common type for the arguments of {@code call}. */
+    public void checkArguments(FunctionCall call, List<Scalar> arguments) {
+        if (!parameters.isOfStoredText()) {
+            MixedNumbers.checkArguments(call, arguments);
+        }
+    }
+
+    /** What an operator means between two operands without a type. */
+    private static Optional<OperatorSignature> ofUntyped(BinaryOperator operator) {
+        Kind assumed = operator == BinaryOperator.CONCAT ? Kind.STRING : Kind.INT8;
+        return Types.infix(operator.symbol(), assumed, assumed)
+                .or(() -> Types.infix(operator.symbol(), JsonbKind.JSONB, Kind.UNKNOWN)
+                        .filter(found -> found.right() != JsonbKind.JSONB));
     }
 
     private Scalar match(BinaryOperator operator, Scalar text, Scalar pattern, int position) {

@@ -1,5 +1,6 @@
 package io.biplane.sql.typing;
 
+import io.biplane.sql.ast.Expr;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.scalar.Scalar;
@@ -15,7 +16,7 @@ import java.util.List;
  * Expressions", on typing rules.
  */
 @NullMarked
-final class MixedNumbers {
+public final class MixedNumbers {
     private static final List<Kind> FLOATS = List.of(Kind.FLOAT8, Kind.FLOAT4);
     private static final List<Kind> INTEGERS = List.of(Kind.INT8, Kind.INT4, Kind.INT2);
 
@@ -30,6 +31,76 @@ final class MixedNumbers {
                                     + name(right) + ">")
                     .at(position)
                     .hint("Cast one side, as in quantity::FLOAT " + symbol + " weight.")
+                    .toException();
+        }
+    }
+
+    /**
+     * Fails with 22023 if {@code value} divides an integer and a literal, and is assigned to an
+     * integer. CockroachDB chooses among the literal's possible types by the wanted result, and no
+     * division returns an integer. Source: the failures that django-cockroachdb 5.2 expects.
+     */
+    public static void checkQuotient(Expr expr, Scalar value, Kind target) {
+        if (INTEGERS.contains(target)
+                && expr instanceof Expr.Binary division
+                && division.operator() == Expr.BinaryOperator.DIVIDE
+                && (division.left() instanceof Expr.IntegerLiteral
+                        || division.right() instanceof Expr.IntegerLiteral)
+                && value instanceof Scalar.Call call
+                && hasFixedType(call)
+                && call.arguments().stream()
+                        .allMatch(side -> INTEGERS.contains(side.type().kind()))) {
+            throw SqlError.of(
+                            SqlState.INVALID_PARAMETER_VALUE,
+                            "unsupported binary operator: <int> / <int> (desired <int>)")
+                    .at(division.position())
+                    .hint("Use // for integer division, or round with a cast, as in (n / 2)::INT.")
+                    .toException();
+        }
+    }
+
+    static void checkArguments(Expr.FunctionCall call, List<Scalar> arguments) {
+        switch (call.name()) {
+            case "greatest", "least" -> checkExtreme(call.name(), arguments, call.position());
+            case "coalesce" -> {
+                if (isCertainDecimal(arguments.getFirst())) {
+                    call.arguments().forEach(MixedNumbers::checkDefault);
+                }
+            }
+            default -> {}
+        }
+    }
+
+    /** Arithmetic on integer literals does not become a DECIMAL. Source: CockroachDB issue 73587. */
+    private static void checkDefault(Expr expr) {
+        if (expr instanceof Expr.Binary binary
+                && List.of("+", "-", "*").contains(binary.operator().symbol())
+                && binary.left() instanceof Expr.IntegerLiteral
+                && binary.right() instanceof Expr.IntegerLiteral) {
+            throw SqlError.of(
+                            SqlState.INVALID_PARAMETER_VALUE,
+                            "incompatible COALESCE expressions: unsupported binary operator: <int> "
+                                    + binary.operator().symbol() + " <int> (desired <decimal>)")
+                    .at(binary.position())
+                    .hint("Write the result as one number, or cast it to DECIMAL.")
+                    .toException();
+        }
+    }
+
+    private static boolean isCertainDecimal(Scalar scalar) {
+        return scalar.type().kind().isDecimal()
+                && (scalar instanceof Scalar.Column || scalar instanceof Scalar.AggregateResult);
+    }
+
+    private static void checkExtreme(String function, List<Scalar> arguments, int position) {
+        if (arguments.stream().anyMatch(one -> FLOATS.contains(one.type().kind()))
+                && arguments.stream().anyMatch(MixedNumbers::isCertainDecimal)) {
+            throw SqlError.of(
+                            SqlState.INVALID_PARAMETER_VALUE,
+                            function
+                                    + "(): expected all arguments to be of type float, found type decimal")
+                    .at(position)
+                    .hint("Cast one side, as in " + function + "(price::FLOAT, rating).")
                     .toException();
         }
     }

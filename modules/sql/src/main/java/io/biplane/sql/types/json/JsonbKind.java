@@ -1,6 +1,5 @@
 package io.biplane.sql.types.json;
 
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.error.DataErrors;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
@@ -97,18 +96,18 @@ public final class JsonbKind extends Kind {
     }
 
     @Override
-    public boolean isIndexable() {
-        return false;
+    public boolean hasCompositeKey() {
+        return true;
     }
 
     @Override
     public void writeKey(KeyWriter writer, Object value) {
-        throw new InvariantViolation("jsonb in a key");
+        JsonKeys.write(writer, (Json) value);
     }
 
     @Override
     public Object readKey(KeyReader reader) {
-        throw new InvariantViolation("jsonb in a key");
+        return JsonKeys.read(reader);
     }
 
     @Override
@@ -119,11 +118,6 @@ public final class JsonbKind extends Kind {
     @Override
     public Object readValue(KeyReader reader) {
         return parse(new String(reader.bytes(), StandardCharsets.UTF_8));
-    }
-
-    @Override
-    public boolean hasEqualVariants() {
-        return true;
     }
 
     @Override
