@@ -2,6 +2,7 @@ package io.biplane.runner;
 
 import io.biplane.explain.cause.Voters;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.kernel.sim.SimulationBuilder;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.budget.ClusterHealth;
 import io.biplane.runner.expect.LoadMeasures;
@@ -54,9 +55,15 @@ public final class LiveRun implements AutoCloseable {
      * @param observer told of steps and notes, with times since {@link #start}
      */
     public LiveRun(Scenario scenario, RunObserver observer) {
+        this(scenario, observer, SimulationBuilder.EPOCH_NANOS);
+    }
+
+    /** The same with clocks that start at {@code epochNanos} since 1970. */
+    public LiveRun(Scenario scenario, RunObserver observer, long epochNanos) {
         this.scenario = scenario;
         this.observer = observer;
-        this.world = new World(new World.Plan(scenario, false), new Operations(), made -> {});
+        this.world = new World(
+                new World.Plan(scenario, false, false, epochNanos), new Operations(), made -> {});
         this.recorder = new RunRecorder(
                 List.of(),
                 scenario.environment().disk().sync().toString(),

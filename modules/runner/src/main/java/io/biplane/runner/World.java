@@ -112,10 +112,12 @@ final class World {
      *
      * @param isWireChecked whether hosts get what is read from messages' bytes
      * @param startsAtMidnight see {@link io.biplane.runner.driven.Driver#startsAtMidnight}
+     * @param epochNanos where wall clocks start, since 1970
      */
-    record Plan(Scenario scenario, boolean isWireChecked, boolean startsAtMidnight) {
-        Plan(Scenario scenario, boolean isWireChecked) {
-            this(scenario, isWireChecked, false);
+    record Plan(
+            Scenario scenario, boolean isWireChecked, boolean startsAtMidnight, long epochNanos) {
+        Plan(Scenario scenario, boolean isWireChecked, boolean startsAtMidnight) {
+            this(scenario, isWireChecked, startsAtMidnight, SimulationBuilder.EPOCH_NANOS);
         }
     }
 
@@ -127,7 +129,7 @@ final class World {
                 : 0;
         this.simulation = Simulation.builder()
                 .seed(seedOfPast(0))
-                .wallEpochNanos(SimulationBuilder.EPOCH_NANOS - midnightNanos)
+                .wallEpochNanos(plan.epochNanos() - midnightNanos)
                 .exploreInterleavings(scenario.environment().exploresInterleavings())
                 .stopOnBugs(true)
                 .drawnPhases(!scenario.environment().lockstep())

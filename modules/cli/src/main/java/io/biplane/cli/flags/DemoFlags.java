@@ -153,7 +153,11 @@ public final class DemoFlags {
                         new DemoRequest.Restrictions(enforcesCapabilities, isLimitedToOne)),
                 where,
                 statements,
-                access.recording());
+                access.recording(),
+                // Clients compare now() with their own clocks. Files and -e must repeat exactly.
+                scenario.isEmpty() && statements.isEmpty()
+                        ? Optional.of(environment.now().get())
+                        : Optional.empty());
     }
 
     private void checkClusters() {

@@ -30,7 +30,7 @@ class DemoStandbyTest {
                 \\fault kill primary.all_nodes
                 \\time run 1s
                 \\demo ls
-                SELECT 'standby answers'
+                SELECT 'standby answers on ' || current_date
                 \\demo restart primary.1
                 \\time run 15s
                 \\vc use primary.demoapp
@@ -59,7 +59,7 @@ class DemoStandbyTest {
                         "25.1",
                         "demoapp",
                         "there is no cluster elsewhere; the clusters are primary and standby",
-                        "standby answers",
+                        "standby answers on 2026-11-23",
                         "over: restart primary.n1",
                         "go to primary.demoapp",
                         "24.3\n(1 row)");

@@ -31,6 +31,7 @@ import java.net.NetworkInterface;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -120,7 +121,8 @@ public final class DemoEngine implements LiveEngine {
                 request.access()
                         .files()
                         .externalIo()
-                        .map(io -> folder("--external-io-dir", io).toString()));
+                        .map(io -> folder("--external-io-dir", io).toString()),
+                request.startsAt().map(Instant::getEpochSecond));
     }
 
     /** Creates the folder if it is missing. It may be read-only, which is enough to restore. */

@@ -8,6 +8,7 @@ import io.biplane.gateway.recording.SessionPlan;
 import io.biplane.gateway.watch.SessionWatch;
 import io.biplane.kernel.network.LinkSpec;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.kernel.sim.SimulationBuilder;
 import io.biplane.runner.LiveRun;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.scenario.language.InvalidScenario;
@@ -27,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
@@ -56,7 +58,12 @@ final class SessionWorld implements AutoCloseable {
             BiFunction<SessionWatch, Map<SimCluster, String>, Tempo> tempo) {
         Optional<LessonFile> lessonFile = lessonFile(plan);
         Scenario scenario = lessonFile.map(LessonFile::scenario).orElseGet(() -> scenario(plan));
-        this.run = new LiveRun(scenario, news);
+        this.run = new LiveRun(
+                scenario,
+                news,
+                plan.startSeconds()
+                        .map(TimeUnit.SECONDS::toNanos)
+                        .orElse(SimulationBuilder.EPOCH_NANOS));
         this.watch = new SessionWatch(run);
         SimClusters clusters = run.clusters();
         uris.applyTo(clusters);

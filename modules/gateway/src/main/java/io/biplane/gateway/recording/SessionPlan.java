@@ -19,6 +19,8 @@ import java.util.Optional;
  * @param home virtual cluster of the first cluster that clients without a wish come to
  * @param setUp statements carried out before anybody may connect, in order
  * @param externalIoDir the real folder behind {@code nodelocal://}; a replay does not open it
+ * @param startSeconds what the nodes' clocks show when they boot, since 1970; empty for the date of
+ *     every run
  */
 public record SessionPlan(
         String build,
@@ -27,7 +29,8 @@ public record SessionPlan(
         long seed,
         String home,
         List<Statement> setUp,
-        Optional<String> externalIoDir) {
+        Optional<String> externalIoDir,
+        Optional<Long> startSeconds) {
     public SessionPlan {
         setUp = List.copyOf(setUp);
     }
@@ -40,7 +43,7 @@ public record SessionPlan(
             long seed,
             String home,
             List<Statement> setUp) {
-        this(build, flags, scenario, seed, home, setUp, Optional.empty());
+        this(build, flags, scenario, seed, home, setUp, Optional.empty(), Optional.empty());
     }
 
     /**
@@ -54,7 +57,7 @@ public record SessionPlan(
 
     /** The same with another text of the scenario. */
     public SessionPlan withScenario(String text) {
-        return new SessionPlan(build, flags, text, seed, home, setUp, externalIoDir);
+        return new SessionPlan(build, flags, text, seed, home, setUp, externalIoDir, startSeconds);
     }
 
     /** The virtual cluster of a cluster's clients that name none. */
@@ -67,7 +70,10 @@ public record SessionPlan(
     void write(ByteWriter out) {
         out.text(build).text(flags).text(scenario).i64(seed).text(home).varint(setUp.size());
         setUp.forEach(statement -> out.text(statement.virtualCluster()).text(statement.sql()));
-        externalIoDir.ifPresent(out::text);
+        if (externalIoDir.isPresent() || startSeconds.isPresent()) {
+            out.text(externalIoDir.orElse(""));
+        }
+        startSeconds.ifPresent(out::i64);
     }
 
     static SessionPlan read(ByteReader in) {
@@ -80,7 +86,11 @@ public record SessionPlan(
         for (int left = in.count(2); left > 0; left--) {
             setUp.add(new Statement(in.text(), in.text()));
         }
-        Optional<String> externalIoDir = in.atEnd() ? Optional.empty() : Optional.of(in.text());
-        return new SessionPlan(build, flags, scenario, seed, home, setUp, externalIoDir);
+        Optional<String> externalIoDir = in.atEnd()
+                ? Optional.empty()
+                : Optional.of(in.text()).filter(folder -> !folder.isEmpty());
+        Optional<Long> startSeconds = in.atEnd() ? Optional.empty() : Optional.of(in.i64());
+        return new SessionPlan(
+                build, flags, scenario, seed, home, setUp, externalIoDir, startSeconds);
     }
 }

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** The output of {@code \demo decommission} and {@code recommission}. */
 class NodeOperationsTest {
@@ -34,8 +33,7 @@ class NodeOperationsTest {
 
     @Test
     void when_nodesAreToLeave_then_theFirstGoes_andTheSecondIsRefused() {
-        SessionPlan plan =
-                new SessionPlan("test", "", SCENARIO, 1, "app", List.of(), Optional.empty());
+        SessionPlan plan = new SessionPlan("test", "", SCENARIO, 1, "app", List.of());
         try (SessionWorld world =
                 new SessionWorld(plan, SourceUris.NONE, (watch, homes) -> Tempo.NONE)) {
             world.console()

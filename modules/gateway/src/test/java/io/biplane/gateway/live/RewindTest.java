@@ -45,7 +45,8 @@ class RewindTest {
                 "demoapp",
                 List.of(),
                 Optional.of(
-                        Files.createDirectory(folder.resolve("io")).toRealPath().toString()));
+                        Files.createDirectory(folder.resolve("io")).toRealPath().toString()),
+                Optional.empty());
         return new LiveSession(
                 plan,
                 List.of(Endpoints.plain(ports)),

@@ -18,6 +18,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 class RecordingTest {
     private static final SessionPlan PLAN = new SessionPlan(
@@ -26,7 +27,9 @@ class RecordingTest {
             "scenario: x\n",
             7,
             "demoapp",
-            List.of(new SessionPlan.Statement("system", "SELECT 1")));
+            List.of(new SessionPlan.Statement("system", "SELECT 1")),
+            Optional.empty(),
+            Optional.of(1_800_000_000L));
 
     private static final List<RecordedInput> INPUTS = List.of(
             new RecordedInput(

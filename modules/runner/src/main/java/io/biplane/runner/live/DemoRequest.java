@@ -1,6 +1,7 @@
 package io.biplane.runner.live;
 
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param statements carried out at the console before anybody is asked for one; then the session
  *     ends, if there are any
  * @param recording where the session is kept; empty for a file that goes with it
+ * @param startsAt what the nodes' clocks show when they boot; empty for the date of every run
  */
 public record DemoRequest(
         String build,
@@ -19,9 +21,21 @@ public record DemoRequest(
         Cluster cluster,
         Access access,
         List<String> statements,
-        Optional<Path> recording) {
+        Optional<Path> recording,
+        Optional<Instant> startsAt) {
     public DemoRequest {
         statements = List.copyOf(statements);
+    }
+
+    /** A cluster whose clocks start as those of every run. */
+    public DemoRequest(
+            String build,
+            String flags,
+            Cluster cluster,
+            Access access,
+            List<String> statements,
+            Optional<Path> recording) {
+        this(build, flags, cluster, access, statements, recording, Optional.empty());
     }
 
     /** Which virtual clusters there are. */

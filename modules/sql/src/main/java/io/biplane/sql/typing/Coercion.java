@@ -1,7 +1,7 @@
 package io.biplane.sql.typing;
 
-import io.biplane.sql.ast.Expr.FunctionCall;
 import io.biplane.sql.ast.Expr.BinaryOperator;
+import io.biplane.sql.ast.Expr.FunctionCall;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;

@@ -71,7 +71,9 @@ public final class MixedNumbers {
         }
     }
 
-    /** Arithmetic on integer literals does not become a DECIMAL. Source: CockroachDB issue 73587. */
+    /**
+     * Arithmetic on integer literals does not become a DECIMAL. Source: CockroachDB issue 73587.
+     */
     private static void checkDefault(Expr expr) {
         if (expr instanceof Expr.Binary binary
                 && List.of("+", "-", "*").contains(binary.operator().symbol())
