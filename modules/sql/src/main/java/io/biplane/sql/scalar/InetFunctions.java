@@ -1,7 +1,7 @@
 package io.biplane.sql.scalar;
 
+import io.biplane.sql.types.registry.Types;
 import io.biplane.sql.types.Inet;
-import io.biplane.sql.types.InetKind;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
 
@@ -13,7 +13,7 @@ import java.util.function.BiPredicate;
 /** The parts of an INET. Source: CockroachDB docs, "Functions and Operators". */
 @NullMarked
 final class InetFunctions {
-    private static final Kind INET = InetKind.INET;
+    private static final Kind INET = Types.named("inet").orElseThrow();
 
     private InetFunctions() {}
 

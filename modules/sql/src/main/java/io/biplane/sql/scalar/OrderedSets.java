@@ -8,7 +8,6 @@ import io.biplane.sql.types.OperatorSignature;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.array.SqlArray;
 import io.biplane.sql.types.registry.Types;
-import io.biplane.sql.types.time.IntervalKind;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -37,7 +36,7 @@ public final class OrderedSets {
         return kinds.getFirst()
                 .element()
                 .filter(kind ->
-                        !isContinuous || kind == Kind.FLOAT8 || kind == IntervalKind.INTERVAL)
+                        !isContinuous || canInterpolate(kind))
                 .map(kind -> Function.strict(
                         name, kinds, SqlType.of(isOfSeveral ? kinds.getFirst() : kind), a -> {
                             Comparator<Object> order = kind::compare;
@@ -58,6 +57,11 @@ public final class OrderedSets {
                                             .toList())
                                     : percentile(sorted, kind, a[2], isContinuous);
                         }));
+    }
+
+    /** Whether a fraction of a value is of its own kind. */
+    private static boolean canInterpolate(Kind kind) {
+        return Types.infix("*", kind, Kind.FLOAT8).filter(product -> product.result().equals(kind)).isPresent();
     }
 
     /** The first of the most frequent values. */

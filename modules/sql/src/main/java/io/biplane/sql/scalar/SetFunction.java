@@ -11,7 +11,6 @@ import io.biplane.sql.types.array.SqlArray;
 import io.biplane.sql.types.json.JsonOperators;
 import io.biplane.sql.types.registry.Types;
 import io.biplane.sql.types.time.Interval;
-import io.biplane.sql.types.time.IntervalKind;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -211,12 +210,13 @@ public record SetFunction(
 
     /** Each step is added to the value before it. Days and months are those of UTC. */
     private static SetFunction timeSeries(SqlType type) {
-        OperatorSignature.Body plus = Types.infix("+", Kind.TIMESTAMP, IntervalKind.INTERVAL)
+        Kind interval = Types.named("interval").orElseThrow();
+        OperatorSignature.Body plus = Types.infix("+", Kind.TIMESTAMP, interval)
                 .orElseThrow()
                 .body();
         return new SetFunction(
                 "generate_series",
-                List.of(type, type, SqlType.of(IntervalKind.INTERVAL)),
+                List.of(type, type, SqlType.of(interval)),
                 List.of(type),
                 a -> {
                     int direction = ((Interval) a[2]).compareTo(new Interval(0, 0, 0));
