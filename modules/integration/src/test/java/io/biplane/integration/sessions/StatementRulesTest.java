@@ -41,6 +41,10 @@ class StatementRulesTest {
     void when_aKindOfStatementExists_then_itHasARule() throws IOException {
         List<Statement> listed = rules().stream()
                 .map(rule -> SqlParser.parse(rule[1]).statement())
+                // A statement with placeholders runs only when it is prepared.
+                .flatMap(one -> one instanceof Statement.Prepare prepare
+                        ? Stream.of(one, prepare.statement())
+                        : Stream.of(one))
                 .toList();
         assertThat(kinds(Statement.class)
                         // Only a part of SPLIT AT and UNSPLIT AT.

@@ -65,7 +65,8 @@ final class AggregateForms {
             throw FunctionBinder.undefined(call, exprs.bind(call.arguments()));
         }
         Scalar value = typed(exprs.bind(aggregated.order().getFirst().expr()), call);
-        return call.name().equals("percentile_cont") && Types.isImplicit(value.type().kind(), Kind.FLOAT8)
+        return call.name().equals("percentile_cont")
+                        && Types.isImplicit(value.type().kind(), Kind.FLOAT8)
                 ? exprs.coercion().cast(value, SqlType.FLOAT8, call.position(), call.position())
                 : value;
     }

@@ -1,9 +1,9 @@
 package io.biplane.sql.scalar;
 
-import io.biplane.sql.types.registry.Types;
 import io.biplane.sql.types.Inet;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.SqlType;
+import io.biplane.sql.types.registry.Types;
 
 import org.jspecify.annotations.NullMarked;
 

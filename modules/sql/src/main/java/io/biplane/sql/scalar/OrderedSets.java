@@ -35,8 +35,7 @@ public final class OrderedSets {
         boolean isOfSeveral = kinds.getLast().element().isPresent();
         return kinds.getFirst()
                 .element()
-                .filter(kind ->
-                        !isContinuous || canInterpolate(kind))
+                .filter(kind -> !isContinuous || canInterpolate(kind))
                 .map(kind -> Function.strict(
                         name, kinds, SqlType.of(isOfSeveral ? kinds.getFirst() : kind), a -> {
                             Comparator<Object> order = kind::compare;
@@ -61,7 +60,9 @@ public final class OrderedSets {
 
     /** Whether a fraction of a value is of its own kind. */
     private static boolean canInterpolate(Kind kind) {
-        return Types.infix("*", kind, Kind.FLOAT8).filter(product -> product.result().equals(kind)).isPresent();
+        return Types.infix("*", kind, Kind.FLOAT8)
+                .filter(product -> product.result().equals(kind))
+                .isPresent();
     }
 
     /** The first of the most frequent values. */

@@ -211,14 +211,10 @@ public record SetFunction(
     /** Each step is added to the value before it. Days and months are those of UTC. */
     private static SetFunction timeSeries(SqlType type) {
         Kind interval = Types.named("interval").orElseThrow();
-        OperatorSignature.Body plus = Types.infix("+", Kind.TIMESTAMP, interval)
-                .orElseThrow()
-                .body();
+        OperatorSignature.Body plus =
+                Types.infix("+", Kind.TIMESTAMP, interval).orElseThrow().body();
         return new SetFunction(
-                "generate_series",
-                List.of(type, type, SqlType.of(interval)),
-                List.of(type),
-                a -> {
+                "generate_series", List.of(type, type, SqlType.of(interval)), List.of(type), a -> {
                     int direction = ((Interval) a[2]).compareTo(new Interval(0, 0, 0));
                     if (direction == 0) {
                         throw zeroStep();
