@@ -18,7 +18,6 @@ import io.biplane.sql.scalar.SessionNeed;
 import io.biplane.sql.scalar.Steps;
 import io.biplane.sql.types.Conversion;
 import io.biplane.sql.types.Datums;
-import io.biplane.sql.types.InetKind;
 import io.biplane.sql.types.Kind;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.OperatorSignature;
@@ -218,7 +217,8 @@ public final class Coercion {
 
     /** {@code ~ operand}; 42883 if it is no integer. */
     public Scalar complement(Scalar operand, int position) {
-        Kind kind = operand.type().kind() == InetKind.INET ? InetKind.INET : Kind.INT8;
+        Kind own = operand.type().kind();
+        Kind kind = Types.named("inet").filter(own::equals).orElse(Kind.INT8);
         Scalar number = implicit(operand, SqlType.of(kind), position)
                 .orElseThrow(() -> new SqlException(
                         SqlState.UNDEFINED_FUNCTION,
