@@ -11,10 +11,6 @@
   <name>Biplane :: runner</name>
   <description>Runs a scenario on the testbed: steps, expectations, swarms and results</description>
 
-  <properties>
-    <tests.compilers>${tests.compilers.long}</tests.compilers>
-  </properties>
-
   <dependencies>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-explain</artifactId></dependency>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-scenario</artifactId></dependency>
