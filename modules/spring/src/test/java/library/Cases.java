@@ -225,6 +225,8 @@ public final class Cases {
             chaos.loseCommitReply();
             jdbc.update("INSERT INTO books VALUES ('Emma')");
             assertThatThrownBy(() -> jdbc.execute("SELECT isbn FROM books")).isNotNull();
+            assertThatThrownBy(() -> jdbc.execute("SELECT 'hunter2' AS password FROM FROM"))
+                    .isNotNull();
         }
     }
 

@@ -59,9 +59,13 @@ class ApplicationFaultsTest {
                 .containsPattern(
                         "1\\.\\d+s  INSERT INTO t VALUES \\(\\$1\\) \\[\\d00] -> INSERT 0 1 \\(\\d\\.\\d ms\\)\n"
                                 + ".*COMMIT -> committed; connection reset before the reply")
+                .containsPattern(
+                        "then on connection \\d+ to n\\d\n.*BEGIN.*\n.*\\[\\d01] -> INSERT 0 1")
                 .doesNotContain("fail_commit", "drop_connection");
         assertThat(Files.readString(launched.attached().get(0).resolve("report.html")))
-                .contains("lose_commit_reply on connection")
+                .contains("lose_commit_reply on connection", "COMMIT. The application got 08006")
+                .containsPattern("INSERT INTO t VALUES \\(\\$1\\) was sent again with other values")
+                .doesNotContain("history.txt")
                 .containsPattern("and the application saw \\d+ errors? in \\d+ transactions");
 
         String only = part("-Dbiplane.only='(.*)'", failure);

@@ -49,7 +49,7 @@ record SimulatedDatabase() implements ContextCustomizer {
                 (BeanDefinitionRegistryPostProcessor) _ -> override(context.getEnvironment()));
         context.addApplicationListener(event -> {
             if (event instanceof ContextRefreshedEvent) {
-                RunningTest.useDatabase(() -> primaryDatabase(context));
+                RunningTest.applicationStarted(() -> primaryDatabase(context));
             }
         });
     }

@@ -109,7 +109,14 @@ class SpringTest {
         assertThat(summary.getTestsSucceededCount()).isOne();
         assertThat(summary.getFailures().getFirst().getException())
                 .hasMessageContainingAll(
-                        "vacuous", "@Transactional rolls back", "SELECT isbn", "report.html");
+                        "vacuous",
+                        "@Transactional rolls back",
+                        "SELECT isbn",
+                        "report.html",
+                        "syntax error at or near \"FROM\" (character 35)")
+                // Liquibase probes for its tables, and the pool's other connections only set
+                // variables.
+                .hasMessageNotContainingAny("hunter2", "ERROR 42P01", "connection 2");
     }
 
     @Test

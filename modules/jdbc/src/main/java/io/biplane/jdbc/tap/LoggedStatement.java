@@ -55,6 +55,11 @@ public final class LoggedStatement {
         return effects.stream().anyMatch(Effect.Change.class::isInstance);
     }
 
+    /** Whether it has only set or shown a variable, or checked the connection. */
+    public boolean isOfSession() {
+        return state != State.FAILED && effects.stream().allMatch(Effect.Plain.OTHER::equals);
+    }
+
     public boolean isSchemaChange() {
         return effects.contains(Effect.Plain.SCHEMA_CHANGE);
     }
@@ -141,8 +146,13 @@ public final class LoggedStatement {
                 "%9.3fs  %s -> %s%s",
                 sentNanos / 1e9,
                 text.brief(),
-                error == null ? result : text.briefError(error),
+                briefResult(),
                 latency());
+    }
+
+    /** Its command tag or error, redacted and on one short line. */
+    public String briefResult() {
+        return error == null ? result : text.briefError(error);
     }
 
     /** The statement and its parameters, redacted but not cut. It may have several lines. */

@@ -14,6 +14,10 @@ public final class Refusals {
     private final List<Refusal> ofText = new ArrayList<>();
 
     private final List<Refusal> ofData = new ArrayList<>();
+
+    /** What the application takes as an answer, such as a migration tool's probe for its table. */
+    private final List<LoggedStatement> ofStart = new ArrayList<>();
+
     private long count;
 
     /**
@@ -24,7 +28,7 @@ public final class Refusals {
     public record Refusal(ConnectionLog connection, LoggedStatement statement, long times) {}
 
     void add(ConnectionLog connection, LoggedStatement statement, ServerError error) {
-        if (!error.isRefusal()) {
+        if (!error.isRefusal() || ofStart.stream().anyMatch(statement::isSameError)) {
             return;
         }
         count++;
@@ -37,6 +41,22 @@ public final class Refusals {
         group.add(new Refusal(connection, statement, same == null ? 1 : same.times() + 1));
         if (group.size() > KEPT_MAX) {
             group.removeFirst();
+        }
+    }
+
+    /**
+     * Leaves out the refusals so far, and their repetitions: the application has started in spite
+     * of them. Refused schema changes stay, since a tool may only have logged them.
+     */
+    public void excuseStart() {
+        for (List<Refusal> group : List.of(ofText, ofData)) {
+            for (Refusal refusal : List.copyOf(group)) {
+                if (!refusal.statement().isSchemaChange()) {
+                    group.remove(refusal);
+                    ofStart.add(refusal.statement());
+                    count -= refusal.times();
+                }
+            }
         }
     }
 

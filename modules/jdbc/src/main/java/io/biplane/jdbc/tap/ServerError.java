@@ -7,14 +7,20 @@ import java.util.TreeMap;
 
 /** An ErrorResponse, before redaction. Source: PostgreSQL 15 manual §55.8. */
 record ServerError(String code, String message, String detail, String hint) {
+    static final String SYNTAX_ERROR = "42601";
+
     static ServerError of(MessageBody body) {
         Map<Character, String> fields = new TreeMap<>();
         for (int name = body.u8(); name != 0; name = body.u8()) {
             fields.put((char) name, body.text());
         }
+        String code = fields.getOrDefault('C', "");
+        // The token may be a literal, which is masked.
+        boolean hasPlace = code.equals(SYNTAX_ERROR) && fields.containsKey('P');
         return new ServerError(
-                fields.getOrDefault('C', ""),
-                fields.getOrDefault('M', ""),
+                code,
+                fields.getOrDefault('M', "")
+                        + (hasPlace ? " (character " + fields.get('P') + ")" : ""),
                 fields.getOrDefault('D', ""),
                 fields.getOrDefault('H', ""));
     }

@@ -171,9 +171,11 @@ final class StatementText {
                         + (error.hint().isEmpty() ? "" : "\nHINT: " + error.hint())));
     }
 
-    /** The message is left out if it could quote a secret. */
+    /** The message is left out if it could quote a secret. A syntax error masks literals itself. */
     private String error(ServerError error, String message) {
-        return "ERROR " + error.code() + (Secrets.isSensitive(sql) ? "" : " " + message);
+        boolean isHidden =
+                Secrets.isSensitive(sql) && !error.code().equals(ServerError.SYNTAX_ERROR);
+        return "ERROR " + error.code() + (isHidden ? "" : " " + message);
     }
 
     private static String shortened(String text, int chars) {

@@ -149,10 +149,13 @@ public final class Taps {
         return open.stream().filter(ConnectionLog::isIdle).toList();
     }
 
-    /** The open and the recently closed connections, the one with the latest statement first. */
+    /**
+     * The open and the recently closed connections, the one with the latest statement first;
+     * without those that have only set variables.
+     */
     public List<ConnectionLog> recent() {
         return Stream.concat(open.stream(), closed.stream())
-                .filter(log -> !log.statements().isEmpty())
+                .filter(log -> !log.statements().stream().allMatch(LoggedStatement::isOfSession))
                 .sorted(Comparator.comparingLong(ConnectionLog::usedNanos).reversed())
                 .toList();
     }

@@ -143,6 +143,10 @@ final class Application implements VirtualTime, Sockets.Listener {
         limitCheck = check;
     }
 
+    void excuseRefusals() {
+        sockets.taps().refusals().excuseStart();
+    }
+
     Instances instances() {
         return instances;
     }

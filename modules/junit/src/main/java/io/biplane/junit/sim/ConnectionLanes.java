@@ -22,7 +22,12 @@ final class ConnectionLanes {
 
     private ConnectionLanes() {}
 
-    static ConnectionLane of(String name, ConnectionLog log, List<Mark> faults, long endNanos) {
+    static ConnectionLane of(
+            String name,
+            ConnectionLog log,
+            List<Mark> faults,
+            List<Mark> repetitions,
+            long endNanos) {
         long untilNanos = log.closedNanos().orElse(endNanos);
         List<LoggedStatement> all = log.allStatements();
         List<Transaction> transactions = new ArrayList<>();
@@ -38,7 +43,7 @@ final class ConnectionLanes {
                 .map(one -> new Mark(one.endedNanos(), one.line().strip()))
                 .toList();
         return new ConnectionLane(
-                name, log.openedNanos(), untilNanos, transactions, faults, errors);
+                name, log.openedNanos(), untilNanos, transactions, faults, repetitions, errors);
     }
 
     private static Transaction transaction(List<LoggedStatement> statements, long closedNanos) {

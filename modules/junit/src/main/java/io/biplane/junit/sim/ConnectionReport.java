@@ -42,6 +42,8 @@ final class ConnectionReport {
     /** By step id. */
     private final Map<String, Victim> victims = new TreeMap<>();
 
+    private final Map<String, Aftermath> aftermaths = new TreeMap<>();
+
     /**
      * The connection that a fault struck.
      *
@@ -107,13 +109,39 @@ final class ConnectionReport {
             String name = nameOf(connection);
             List<ConnectionLane.Mark> faults = steps.stream()
                     .filter(step -> victimOf(step).connection() == connection.number())
-                    .map(step -> new ConnectionLane.Mark(
-                            step.fromNanos(), step.step() + ": " + step.label()))
+                    .map(step -> new ConnectionLane.Mark(step.fromNanos(), struckText(step)))
+                    .toList();
+            List<ConnectionLane.Mark> repetitions = steps.stream()
+                    .flatMap(step -> aftermath(step).repetition().stream()
+                            .filter(one -> one.write().connection() == connection)
+                            .map(one -> repetitionMark(step, one)))
                     .toList();
             log.add(name, connection);
-            lanes.add(ConnectionLanes.of(name, connection, faults, test.nowNanos()));
+            lanes.add(ConnectionLanes.of(name, connection, faults, repetitions, test.nowNanos()));
         }
         return new SqlRecord(summary.toString(), lanes.isEmpty() ? "" : log.text(), lanes);
+    }
+
+    private Aftermath aftermath(FaultWindow fault) {
+        return aftermaths.computeIfAbsent(
+                fault.step() + fault.fromNanos(),
+                _ -> Aftermath.of(taps.all(), fault.fromNanos(), victimOf(fault).statements()));
+    }
+
+    private String struckText(FaultWindow fault) {
+        Aftermath after = aftermath(fault);
+        return fault.step() + ": " + fault.label()
+                + after.struck().map(one -> ", at " + one.briefSql()).orElse("")
+                + after.sqlState().map(code -> ". The application got " + code).orElse("");
+    }
+
+    private ConnectionLane.Mark repetitionMark(FaultWindow fault, Aftermath.Repetition repetition) {
+        LoggedStatement write = repetition.write().statement();
+        return new ConnectionLane.Mark(
+                write.sentNanos(),
+                "after " + fault.step() + ", " + write.briefSql() + " was sent again"
+                        + (repetition.hasSameValues() ? "" : " with other values") + " on "
+                        + nameOf(repetition.write().connection()) + ": " + write.briefResult());
     }
 
     private Victim victimOf(FaultWindow fault) {
@@ -161,6 +189,14 @@ final class ConnectionReport {
                     fault.label(),
                     victim.note()));
             append(victim.statements(), text);
+            long connection = 0;
+            for (Aftermath.Sent sent : aftermath(fault).next()) {
+                if (sent.connection().number() != connection) {
+                    connection = sent.connection().number();
+                    text.append("\n    then on ").append(nameOf(sent.connection()));
+                }
+                append(List.of(sent.statement()), text);
+            }
         }
     }
 

@@ -406,12 +406,15 @@ public final class RunningTest {
     }
 
     /**
-     * Sends {@link Sql} and {@link Database} of this thread's run to a database of the test's
-     * virtual cluster. The first one that a run names counts, and later ones are not asked for.
+     * A framework has started an application in this thread's run. Only the first one counts.
+     *
+     * @param primary gives the database of the test's virtual cluster to which {@link Sql} and
+     *     {@link Database} go from now on
      */
-    public static void useDatabase(Supplier<Optional<String>> primary) {
+    public static void applicationStarted(Supplier<Optional<String>> primary) {
         RunningTest test = here();
         if (test.database.isEmpty()) {
+            Optional.ofNullable(Application.current()).ifPresent(Application::excuseRefusals);
             test.database = primary.get();
         }
     }

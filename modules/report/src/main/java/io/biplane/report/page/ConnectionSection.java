@@ -10,6 +10,7 @@ import io.biplane.testbed.result.FaultWindow;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -21,6 +22,7 @@ final class ConnectionSection {
     private static final long MARGIN_NANOS = 50_000_000L;
 
     private static final int CLOSE_UPS_MAX = 4;
+    private static final int STRIKES_MAX = 20;
 
     private ConnectionSection() {}
 
@@ -42,7 +44,24 @@ final class ConnectionSection {
             html.raw("<p>Each bar is a transaction, and shows its statements under the pointer. ")
                     .link(Svg.href(folder + "statements.log"), "statements.log")
                     .raw(" has them all.</p>\n");
+            strikes(variant.details().connections(), html);
             pictures(variant.details().connections(), variant.course().faults(), html);
+        }
+    }
+
+    /** The last struck transactions and their repetitions, in the order of time. */
+    private static void strikes(List<ConnectionLane> lanes, Html html) {
+        List<ConnectionLane.Mark> marks = lanes.stream()
+                .flatMap(lane -> Stream.concat(lane.faults().stream(), lane.repetitions().stream()))
+                .sorted(Comparator.comparingLong(ConnectionLane.Mark::atNanos))
+                .toList();
+        if (!marks.isEmpty()) {
+            html.raw("<ul>\n");
+            marks.stream()
+                    .skip(Math.max(0, marks.size() - STRIKES_MAX))
+                    .forEach(mark -> html.element(
+                            "li", "", TimeAxis.seconds(mark.atNanos()) + ": " + mark.text()));
+            html.raw("</ul>\n");
         }
     }
 

@@ -164,8 +164,13 @@ final class NextSteps {
         String folder = suffix.isEmpty() ? "" : variant.variant().fileName() + "/";
         html.raw("<li>").words(label.isEmpty() ? "Files" : label).raw(": ");
         html.link("messages" + suffix + ".svg", "messages around a step").raw(" · ");
-        html.link("timeline" + suffix + ".html", "operations per client");
-        html.raw(" · ").link(folder + "history.txt", "history").raw(" · ");
+        if (!variant.details().history().isEmpty()
+                || !variant.details().operations().isEmpty()) {
+            html.link("timeline" + suffix + ".html", "operations per client").raw(" · ");
+        }
+        if (!variant.details().history().isEmpty()) {
+            html.link(folder + "history.txt", "history").raw(" · ");
+        }
         html.link(folder + "events.jsonl", "events").raw(" · ");
         html.link(folder + "nodes/", "node logs").raw("</li>\n");
     }

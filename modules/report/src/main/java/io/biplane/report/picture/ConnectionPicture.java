@@ -31,6 +31,7 @@ public final class ConnectionPicture {
     private static final int TICKS_MAX = 10;
     private static final String ERROR = "fill=\"#c2255c\" stroke=\"#ffffff\"";
     private static final String FAULT = "fill=\"#243b53\" stroke=\"#ffffff\"";
+    private static final String REPETITION = "fill=\"#1c7ed6\" stroke=\"#ffffff\"";
     private static final String RULE = "stroke=\"#829ab1\"";
 
     private final Svg svg = new Svg();
@@ -77,7 +78,9 @@ public final class ConnectionPicture {
     }
 
     private boolean hasMarks(ConnectionLane lane) {
-        return !shown(lane.faults()).isEmpty() || !shown(lane.errors()).isEmpty();
+        return !shown(lane.faults()).isEmpty()
+                || !shown(lane.repetitions()).isEmpty()
+                || !shown(lane.errors()).isEmpty();
     }
 
     private List<Mark> shown(List<Mark> marks) {
@@ -108,6 +111,7 @@ public final class ConnectionPicture {
         }
         marks(lane.errors(), x -> Svg.diamond(x, middle + 3), ERROR);
         marks(lane.faults(), x -> Svg.triangle(x, middle - 5), FAULT);
+        marks(lane.repetitions(), x -> Svg.triangle(x, middle - 5), REPETITION);
     }
 
     private void marks(List<Mark> marks, DoubleFunction<String> shape, String colours) {
@@ -152,8 +156,10 @@ public final class ConnectionPicture {
         x = caption(x, y, "error");
         svg.path(Svg.triangle(x + 7, y - 4), FAULT, "");
         x = caption(x, y, "fault");
+        svg.path(Svg.triangle(x + 7, y - 4), REPETITION, "");
+        x = caption(x, y, "sent again");
         if (shownCount < usedCount) {
-            svg.label(x, y, shownCount + " of " + usedCount + " connections", Lettering.SMALL);
+            svg.label(8, y, shownCount + " of " + usedCount + " connections", Lettering.SMALL);
         }
     }
 

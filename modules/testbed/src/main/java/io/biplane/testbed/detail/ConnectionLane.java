@@ -11,6 +11,7 @@ import java.util.List;
  * @param name such as {@code connection 3 to n2}
  * @param untilNanos when it was closed, or the test ended
  * @param transactions in the order of time; an auto-committed statement is one
+ * @param repetitions where the application sent a struck transaction again
  */
 @NullMarked
 public record ConnectionLane(
@@ -19,10 +20,12 @@ public record ConnectionLane(
         long untilNanos,
         List<Transaction> transactions,
         List<Mark> faults,
+        List<Mark> repetitions,
         List<Mark> errors) {
     public ConnectionLane {
         transactions = List.copyOf(transactions);
         faults = List.copyOf(faults);
+        repetitions = List.copyOf(repetitions);
         errors = List.copyOf(errors);
     }
 
