@@ -23,7 +23,6 @@ import io.biplane.sql.types.Null;
 import io.biplane.sql.types.OperatorSignature;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.enums.EnumType;
-import io.biplane.sql.types.json.JsonbKind;
 import io.biplane.sql.types.registry.Types;
 
 import java.util.ArrayList;
@@ -194,9 +193,10 @@ public final class Coercion {
     /** What an operator means between two operands without a type. */
     private static Optional<OperatorSignature> ofUntyped(BinaryOperator operator) {
         Kind assumed = operator == BinaryOperator.CONCAT ? Kind.STRING : Kind.INT8;
+        Kind json = Types.named("jsonb").orElseThrow();
         return Types.infix(operator.symbol(), assumed, assumed)
-                .or(() -> Types.infix(operator.symbol(), JsonbKind.JSONB, Kind.UNKNOWN)
-                        .filter(found -> found.right() != JsonbKind.JSONB));
+                .or(() -> Types.infix(operator.symbol(), json, Kind.UNKNOWN)
+                        .filter(found -> found.right() != json));
     }
 
     private Scalar match(BinaryOperator operator, Scalar text, Scalar pattern, int position) {
