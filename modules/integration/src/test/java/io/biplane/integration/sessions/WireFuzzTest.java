@@ -110,8 +110,7 @@ class WireFuzzTest {
                     sent += MESSAGES_A_CONNECTION;
                 }
                 assertThat(say(test, clean, question)).isEqualTo(alone);
-                test.runUntil(() -> noisy.stream().allMatch(WireFuzzTest::isDone), SECONDS_MAX);
-                noisy.forEach(this::check);
+                test.runUntil(() -> closeDone(noisy), SECONDS_MAX);
             }
             assertThat(test.cluster.nodes()).allMatch(SimNode::isReady);
             // Most connections got to say something, or the test would try start-up packets only.
@@ -136,6 +135,18 @@ class WireFuzzTest {
     /** What is taken is told when it is much: the filler makes it so. */
     private static boolean isDone(PortClient.Connection connection) {
         return connection.isEnded || connection.sent - connection.taken < FILLER.length;
+    }
+
+    /**
+     * Checks and removes the connections that are done, and returns whether none is left. One that
+     * stayed open in a transaction would rightly block those that wait for its locks.
+     */
+    private boolean closeDone(List<PortClient.Connection> open) {
+        List<PortClient.Connection> done =
+                open.stream().filter(WireFuzzTest::isDone).toList();
+        done.forEach(this::check);
+        open.removeAll(done);
+        return open.isEmpty();
     }
 
     private void check(PortClient.Connection connection) {
