@@ -23,7 +23,7 @@ timeline:
   - { every: 2s..4s, between: [500ms, 5s], id: dies, kill: any_node, for: 100ms..1s }
   - { every: 1s..3s, between: [500ms, 5s], id: syncs, slow_disk: { node: any_node, sync: 40ms ± 20ms }, for: 1s..3s }
   - { every: 1s..3s, between: [500ms, 5s], id: jumps, clock_jump: { node: any_node, by: { one_of: [-200ms, -100ms, 100ms, 200ms] } }, for: 1s..4s }
-  - { every: 1s..2s, between: [500ms, 5s], id: moves, transfer_lease: { range: main.indexed, to: { one_of: [n1, n2, n3] } } }
+  - { every: 1s..2s, between: [500ms, 5s], id: moves, transfer_lease: { range: main.indexed, to: { one_of: [n1, n2, n3] } }, may_not_finish: true }
   - { at: 6s, id: calm, heal: {} }
   # What was asked for before has come to its end.
   - { at: 11s, id: settled, heal: {} }

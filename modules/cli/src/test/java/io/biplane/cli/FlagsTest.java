@@ -26,7 +26,7 @@ class FlagsTest {
             load: { kv: { workload: kv, clients: 4, rate: 50/s, keys: 5 } }
             timeline:
               - { at: 1s, id: leave, drain: { node: n3 } }
-              - { after: leave, wait: 500ms, id: back, restart: { node: n3 } }
+              - { after: leave, wait: 500ms, id: back, restart: { node: n3 }, may_not_finish: true }
             expect:
               sometimes: [drained]
               during leave: { kv.errors: 0 }

@@ -411,7 +411,7 @@ class RunTest {
                 scenario: many
                 clusters: { east: { nodes: 3, storage: heap, virtual_clusters: { main: { ranges: 24 } } } }
                 load: { kv: { workload: kv, clients: 1, rate: 5/s } }
-                timeline: [{ at: 1s, drain: n1 }]
+                timeline: [{ at: 1s, drain: n1, may_not_finish: true }]
                 horizon: 4s
                 """);
         Session session = session();

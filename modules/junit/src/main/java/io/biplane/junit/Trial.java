@@ -33,6 +33,7 @@ import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.ScenarioSecrets;
 import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.language.bind.LiveNames;
+import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.timeline.FaultBudget;
@@ -305,7 +306,9 @@ final class Trial {
                 .map(Check::label)
                 .toList();
         return result.judgedBy(result.findings().checks().stream()
-                .filter(check -> safety.contains(check.name()) || check.isMistake())
+                .filter(check -> safety.contains(check.name())
+                        || check.isMistake()
+                        || check.name().equals(CheckResult.NO_LOST_RANGES))
                 .toList());
     }
 
@@ -429,6 +432,7 @@ final class Trial {
         public void drive(DrivenRun run) {
             try {
                 lead(run);
+                excuseUnfinished(run);
                 String variant = run.scenario().variant().label();
                 plan.scenario()
                         .sometimes(variant)
@@ -438,6 +442,14 @@ final class Trial {
                 claimFaults(run, variant);
             } finally {
                 course = Course.of(run, trace);
+            }
+        }
+
+        /** Only an explicit {@code strict=false} allows unfinished steps; the default does not. */
+        private void excuseUnfinished(DrivenRun run) {
+            if (!run.scenario().expectations().isStrict()
+                    && plan.file().sets(ScenarioKeys.STRICT.name())) {
+                run.windows().forEach(step -> run.excuse(step.step(), StepOutcome.Ending.CUT_OFF));
             }
         }
 
@@ -474,7 +486,7 @@ final class Trial {
                 return;
             }
             if (plan.scenario().hasStory()) {
-                run.runUntil(Math.max(run.nowNanos(), run.scenario().horizonNanos()));
+                run.runToHorizon();
             } else if (!isCutShort) {
                 thrown = claims.noteTime(run.nowNanos() - from > trace.nanosOfSteps());
                 if (thrown.isEmpty()) {

@@ -63,6 +63,15 @@ class HealingTest {
 
     @BiplaneTest(seeds = 1)
     @Scenario(set = "strict=false")
+    void a_step_may_outlast_a_test_that_is_not_strict(Chaos chaos, SimClock clock) {
+        Fault slow = chaos.inject("sql: SELECT pg_sleep(600)");
+        clock.run("100ms");
+
+        assertThat(slow.isOver()).isFalse();
+    }
+
+    @BiplaneTest(seeds = 1)
+    @Scenario(set = "strict=false")
     void a_drain_of_all_does_not_wait_for_those_that_are_drained(Chaos chaos, SimClock clock) {
         chaos.drain("all_nodes");
 

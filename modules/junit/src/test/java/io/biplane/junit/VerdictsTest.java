@@ -228,6 +228,19 @@ class VerdictsTest {
         }
 
         @BiplaneTest(seeds = 1)
+        @Scenario(
+                value = FILE,
+                set = {"expect={}", "timeline=[{ at: 1s, id: slow, sql: SELECT pg_sleep(600) }]"})
+        void unfinished_step() {}
+
+        @BiplaneTest(seeds = 1)
+        @Scenario(set = {"strict=false", "clusters.*.nodes=1"})
+        void loses_its_disk(Chaos chaos, SimClock clock) {
+            clock.run("100ms");
+            chaos.inject("wipe: n1");
+        }
+
+        @BiplaneTest(seeds = 1)
         void stop_under_way(Chaos chaos, SimClock clock) {
             chaos.inject("stop: n2");
             clock.run("20ms");
@@ -530,6 +543,8 @@ class VerdictsTest {
             never_answered        | there was an answer with which to check step ask
             fault_of_nobody       | vacuous: with none of 1 seeds the test's kill took effect
             one_fault_of_nobody   | vacuous: with none of 1 seeds the test's kill took effect
+            unfinished_step       | sql had not finished after
+            loses_its_disk        | are lost for good
             stop_under_way        | strict fault-1: cut off
             times_of_nothing      | an operation of kv was due in the time that the test asks about
             times_of_refusals     | vacuous: with none of 1 seeds an operation of kv got or awaited an answer

@@ -143,6 +143,11 @@ final class AdminVerbs {
                         .awaits(
                                 StepOutcome.Ending.CUT_OFF,
                                 "replicas are left on a decommissioning node");
+                firing.progress()
+                        .reports(() -> "replicas left to move: "
+                                + all.stream()
+                                        .mapToInt(one -> one.cluster().replicas(one.node()))
+                                        .sum());
                 waiting.until(() -> each.cluster().replicas(each.node()) == 0, onEmpty);
             });
         }

@@ -15,6 +15,7 @@ import io.biplane.testbed.backup.RestoreCheck;
 import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
+import io.biplane.testbed.cluster.StoredTables;
 import io.biplane.testbed.replication.RestoreAudit;
 
 import org.jspecify.annotations.NullMarked;
@@ -206,6 +207,7 @@ final class BackupVerbs {
 
         private void send(Attempt attempt) {
             earlierJobs = world.jobs().started();
+            firing.progress().reports(this::progress);
             cluster.runSql(address, attempt.sql(), result -> {
                 if (result.error()
                         .filter(error -> !AdminVerbs.isWanted(error, firing))
@@ -215,6 +217,18 @@ final class BackupVerbs {
                     follow(attempt, result.error().orElseThrow());
                 }
             });
+        }
+
+        private String progress() {
+            StoredTables stores = cluster.storedTables();
+            return stores.tenantOf(address).stream()
+                    .flatMap(stores::jobsOf)
+                    .filter(job ->
+                            job.spec().type().equals(jobType) && !earlierJobs.contains(job.id()))
+                    .map(job -> "its job was " + job.status().word() + ", at "
+                            + (int) (100 * job.progress().fraction()) + " %")
+                    .findFirst()
+                    .orElse("it had no job yet");
         }
 
         /** @param failed the error of the statement */

@@ -76,7 +76,7 @@ final class MetricWatch {
                 OptionalDouble.of(Availability.withoutQuorum(world.clusters()).size());
             case Metric.UnderreplicatedTime _ ->
                 OptionalDouble.of(recorder.underreplicatedNanos(0, nowNanos));
-            case Metric.StepDuration _ -> OptionalDouble.empty();
+            case Metric.StepDuration _, Metric.RangesLost _ -> OptionalDouble.empty();
         };
     }
 

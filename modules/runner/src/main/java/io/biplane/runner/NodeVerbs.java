@@ -29,6 +29,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Verbs about a node's process: drain, stop, kill, power off, restart, upgrade, rollback. */
 final class NodeVerbs {
@@ -261,6 +262,12 @@ final class NodeVerbs {
         down.stream()
                 .map(Location::machine)
                 .forEach(node -> node.restart(version.orElse(node.binary())));
+        firing.progress()
+                .reports(() -> down.stream()
+                        .map(Location::machine)
+                        .filter(node -> !node.isReady())
+                        .map(SimNode::name)
+                        .collect(Collectors.joining(", ", "still starting: ", "")));
         startJudge.judge(down, firing, () -> withinBudget(rest, firing, booting));
     }
 
@@ -410,7 +417,7 @@ final class NodeVerbs {
             return;
         }
         BooleanSupplier isTakenOver = node.isTakenOverFromNow();
-        node.drain(options, ended(outcome -> {
+        node.drain(options, reporting(node, firing, outcome -> {
             boolean isOwnEnd = node.endedItself().or(node::refusal).isPresent();
             if (outcome instanceof DrainOutcome.NotRunning
                     && (isTakenOver.getAsBoolean() || isOwnEnd)) {
@@ -434,13 +441,26 @@ final class NodeVerbs {
         }));
     }
 
-    private static DrainListener ended(Consumer<DrainOutcome> listener) {
-        return listener::accept;
+    private static DrainListener reporting(
+            SimNode node, Firing firing, Consumer<DrainOutcome> listener) {
+        firing.progress().reports(() -> node.name() + " was still draining");
+        return new DrainListener() {
+            @Override
+            public void onProgress(String line) {
+                firing.progress().reports(() -> node.name() + " last printed '" + line + "'");
+            }
+
+            @Override
+            public void onEnd(DrainOutcome outcome) {
+                listener.accept(outcome);
+            }
+        };
     }
 
     private void boot(
             SimNode node, Optional<ClusterVersion> version, Firing firing, Runnable next) {
         node.restart(version.orElse(node.binary()));
+        firing.progress().reports(() -> node.name() + " was still starting");
         startJudge.judge(List.of(node.location()), firing, next);
     }
 

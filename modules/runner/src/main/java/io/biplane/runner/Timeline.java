@@ -4,6 +4,7 @@ import io.biplane.kernel.sim.Simulation;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.StepOutcome;
+import io.biplane.runner.audit.Audit;
 import io.biplane.runner.budget.ClusterHealth.Lack;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.source.SourcePosition;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -90,11 +92,25 @@ final class Timeline {
         /** What is true if it never completes; empty when its own end is all it waits for. */
         Otherwise otherwise = new Otherwise(StepOutcome.Ending.CUT_OFF, "");
 
+        /** How far it is; empty text if {@code otherwise} says that. */
+        Supplier<String> progress = () -> "";
+
         /** Its line in the summary; empty for none. */
         String remark = "";
 
         StepState(TimelineStep step) {
             this.step = step;
+            if (step.mayNotFinish()) {
+                excused.add(StepOutcome.Ending.CUT_OFF);
+            }
+        }
+
+        boolean isUnfinished() {
+            return step.isOperation() && firing.atNanos() >= 0 && completedAtNanos < 0;
+        }
+
+        boolean mayNotFinish() {
+            return excused.contains(StepOutcome.Ending.CUT_OFF);
         }
     }
 
@@ -262,17 +278,42 @@ final class Timeline {
                 .toList();
     }
 
-    /** Steps that never fired or did not go on, with what they waited for. */
+    /** The steps that have fired, in file order. */
+    List<Audit.Fired> fired() {
+        return steps.stream()
+                .filter(state -> state.firing.atNanos() >= 0)
+                .map(state -> new Audit.Fired(
+                        state.step,
+                        window(state),
+                        Stream.of(state.progress.get(), state.otherwise.why())
+                                .filter(text -> !text.isEmpty())
+                                .findFirst()
+                                .or(() -> Optional.of("there was no answer"))
+                                .filter(_ -> state.isUnfinished() && !state.mayNotFinish())))
+                .toList();
+    }
+
+    /** When the last step ended, since zero; empty while one has not. */
+    OptionalLong endedAtNanos() {
+        long latest = 0;
+        for (StepState state : steps) {
+            long ended = state.completedAtNanos < 0 && !hasAnEnd(state.step)
+                    ? state.firing.atNanos()
+                    : state.completedAtNanos;
+            if (ended < 0) {
+                return OptionalLong.empty();
+            }
+            latest = Math.max(latest, ended);
+        }
+        return OptionalLong.of(latest);
+    }
+
+    /** Steps that never fired, with what they waited for. */
     List<String> neverFired() {
-        Stream<String> waiting = steps.stream()
+        return steps.stream()
                 .filter(state -> state.firing.atNanos() < 0)
                 .filter(state -> state.otherwise.why().isEmpty() || !state.step.isDrawn())
-                .map(state -> "step " + state.step.id() + " never fired: " + awaited(state));
-        return Stream.concat(
-                        waiting,
-                        halted.stream()
-                                .map(state -> "step " + state.step.id() + " did not go on: "
-                                        + state.otherwise.why()))
+                .map(state -> "step " + state.step.id() + " never fired: " + awaited(state))
                 .toList();
     }
 
@@ -294,6 +335,9 @@ final class Timeline {
         List<StepOutcome> outcomes = new ArrayList<>();
         for (StepState state : steps) {
             List<StepOutcome> own = new ArrayList<>(state.misses);
+            if (state.isUnfinished() && state.mayNotFinish()) {
+                state.excused.add(state.otherwise.ending());
+            }
             if (state.firing.atNanos() < 0 && !state.otherwise.why().isEmpty()
                     || halted.contains(state)) {
                 own.add(outcome(state, StepOutcome.Ending.HELD_BACK, state.otherwise.why()));
@@ -444,11 +488,17 @@ final class Timeline {
         @Override
         public void awaits(StepOutcome.Ending ending, String otherwise) {
             state.otherwise = new Otherwise(ending, otherwise);
+            state.progress = () -> "";
+        }
+
+        @Override
+        public void reports(Supplier<String> progress) {
+            state.progress = progress;
         }
 
         @Override
         public void heldBack(String why) {
-            state.otherwise = new Otherwise(StepOutcome.Ending.HELD_BACK, why);
+            awaits(StepOutcome.Ending.HELD_BACK, why);
             if (why.isEmpty()) {
                 halted.remove(state);
             } else if (state.firing.atNanos() >= 0) {

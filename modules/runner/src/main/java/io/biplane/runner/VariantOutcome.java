@@ -10,6 +10,8 @@ import io.biplane.runner.api.StepOutcome;
 import io.biplane.runner.api.ThresholdResult;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.runner.api.VariantResult.AfterFaults;
+import io.biplane.runner.audit.Audit;
+import io.biplane.runner.audit.Loss;
 import io.biplane.runner.expect.LoadMeasures;
 import io.biplane.runner.expect.StreamMeasures;
 import io.biplane.runner.expect.ThresholdEvaluator;
@@ -75,13 +77,18 @@ final class VariantOutcome {
     private final WarmUps warmUps;
     private final long endNanos;
 
+    /** Empty if the run did not reach its end. */
+    private final Optional<Audit> audit;
+
     VariantOutcome(
             Scenario scenario,
             RunRecorder recorder,
             Loads loads,
             Timeline timeline,
             List<FaultWindow> faults,
-            long endNanos) {
+            long endNanos,
+            Optional<Audit> audit) {
+        this.audit = audit;
         this.scenario = scenario;
         this.recorder = recorder;
         this.loads = loads;
@@ -119,6 +126,7 @@ final class VariantOutcome {
      *
      * @param world as it is at the end
      * @param rangeNames what people call a range, by its id
+     * @param withoutQuorum names of the ranges that had no quorum at the end
      * @param explainer says why it went so; empty when single operations are no part of the result
      */
     record Seen(
@@ -130,7 +138,8 @@ final class VariantOutcome {
             List<Scrape> scrapes,
             Optional<Explainer> explainer,
             Rehearsal.Results streams,
-            StartRefusals refusals) {
+            StartRefusals refusals,
+            List<String> withoutQuorum) {
         StreamMeasures streamMeasures() {
             return new StreamMeasures(streams.courses(), streams.restores());
         }
@@ -140,12 +149,22 @@ final class VariantOutcome {
         List<CheckResult> checks = new ArrayList<>();
         Set<String> remarks = new LinkedHashSet<>(timeline.remarks());
         remarks.addAll(seen.world().setUpRemarks());
+        Loss loss = audit.map(Audit::loss).orElse(Loss.NONE);
         for (Check check : scenario.expectations().always()) {
-            CheckResult found = check(seen, check, interrupted);
-            if (!check.isDefault() || found.outcome() != Outcome.UNKNOWN) {
+            Finding answered = interrupted && check.kind().needsLoad()
+                    ? LoadChecks.INTERRUPTED
+                    : LoadChecks.demanded(check, find(seen, check));
+            Optional<Audit.Stored> stored =
+                    check.isDefault() && answered.outcome() == Outcome.UNKNOWN
+                            ? audit.flatMap(end -> fromDisks(end, check))
+                            : Optional.empty();
+            CheckResult found = result(check, stored.map(Audit.Stored::finding).orElse(answered));
+            if (!check.isDefault()
+                    || found.outcome() != Outcome.UNKNOWN
+                    || stored.filter(Audit.Stored::lacksEvidence).isPresent()) {
                 checks.add(found);
             } else if (!interrupted) {
-                remarks.add("default check " + found.name() + " is undecided: " + found.detail());
+                remarks.add(VariantResult.Findings.remarkOn(found));
             }
             if (check.isDefault() && found.outcome() == Outcome.BROKEN) {
                 remarks.add("load " + check.load().orElseThrow() + " has default checks, because no"
@@ -172,7 +191,7 @@ final class VariantOutcome {
                     .forEach(step -> checks.add(notAsWritten(step)));
         }
         markCalms();
-        List<ThresholdResult> thresholds = thresholds(seen, interrupted);
+        List<ThresholdResult> thresholds = thresholds(seen, loss, interrupted);
         List<String> notes = new ArrayList<>(isSafetyOnly ? List.of() : timeline.neverFired());
         if (!interrupted) {
             if (!isSafetyOnly) {
@@ -182,13 +201,16 @@ final class VariantOutcome {
             if (UnansweredLoads.nothingWasDue(loads.samples())) {
                 notes.add("no operation of any load was due");
             }
+            audit.ifPresent(end -> checks.addAll(end.checks(List.copyOf(checks))));
+            loss.check(thresholds)
+                    .ifPresentOrElse(checks::addFirst, () -> loss.remark().ifPresent(remarks::add));
             notes.addAll(UnmetOverrides.of(
                     scenario.environment().overrides(),
                     seen.world().simulation().decisions()));
         }
         return result(
                 seen,
-                verdict(checks, thresholds, notes, interrupted),
+                interrupted ? RunVerdict.INTERRUPTED : Audit.verdict(checks, thresholds, notes),
                 new VariantResult.Findings(
                         checks,
                         thresholds,
@@ -275,7 +297,8 @@ final class VariantOutcome {
                 byWord(seen.world().simulation().buggified()),
                 seen.streams().courses(),
                 seen.streams().restores(),
-                past);
+                past,
+                seen.withoutQuorum());
     }
 
     private static Map<String, Long> byWord(Map<BuggifyPoint, Long> counts) {
@@ -355,22 +378,6 @@ final class VariantOutcome {
                 .toList();
     }
 
-    private RunVerdict verdict(
-            List<CheckResult> checks,
-            List<ThresholdResult> thresholds,
-            List<String> notes,
-            boolean interrupted) {
-        if (interrupted) {
-            return RunVerdict.INTERRUPTED;
-        }
-        boolean broken = checks.stream().anyMatch(check -> check.outcome() == Outcome.BROKEN)
-                || thresholds.stream().anyMatch(threshold -> threshold.outcome() == Outcome.BROKEN);
-        boolean unknown = checks.stream().anyMatch(check -> check.outcome() == Outcome.UNKNOWN)
-                || thresholds.stream().anyMatch(threshold -> threshold.outcome() == Outcome.UNKNOWN)
-                || !notes.isEmpty();
-        return broken ? RunVerdict.FAILED : unknown ? RunVerdict.INCONCLUSIVE : RunVerdict.PASSED;
-    }
-
     private CheckResult coverage(Coverage coverage, boolean interrupted) {
         long count = recorder.countBetween(coverage.stateChange(), 0, endNanos);
         return new CheckResult(
@@ -386,10 +393,12 @@ final class VariantOutcome {
                 coverage.position());
     }
 
-    private CheckResult check(Seen seen, Check check, boolean interrupted) {
-        Finding finding = interrupted && check.kind().needsLoad()
-                ? LoadChecks.INTERRUPTED
-                : LoadChecks.demanded(check, find(seen, check));
+    private Optional<Audit.Stored> fromDisks(Audit end, Check check) {
+        LoadSpec load = scenario.load(check.load().orElseThrow()).orElseThrow();
+        return end.fromDisks(load, history -> LoadChecks.ofServed(check, load, history));
+    }
+
+    private CheckResult result(Check check, Finding finding) {
         List<Integer> witnesses = finding.witnesses().stream()
                 .map(loads.history().events()::indexOf)
                 .filter(index -> index >= 0)
@@ -471,7 +480,7 @@ final class VariantOutcome {
                 .toList();
         if (up.isEmpty()) {
             return Finding.unknown(
-                    endNanos < scenario.horizonNanos()
+                    endNanos < scenario.times().lengthNanosMin()
                             ? "the run did not reach its horizon"
                             : "no running node has the catalog at the horizon");
         }
@@ -530,7 +539,7 @@ final class VariantOutcome {
      * Who leads a run may go on behind its horizon, where clients have stopped: no bound means
      * that.
      */
-    private List<ThresholdResult> thresholds(Seen seen, boolean interrupted) {
+    private List<ThresholdResult> thresholds(Seen seen, Loss loss, boolean interrupted) {
         long untilNanos = Math.min(endNanos, scenario.horizonNanos());
         List<FaultWindow> fired =
                 faults.stream().filter(fault -> fault.fromNanos() <= untilNanos).toList();
@@ -542,6 +551,7 @@ final class VariantOutcome {
                         seen.streamMeasures(),
                         recorder.rangesWithoutQuorum(),
                         recorder::underreplicatedNanos,
+                        loss::countBefore,
                         new Windows(scenario, fired, warmUps, untilNanos))
                 .evaluate(scenario.thresholds()).stream()
                         .map(bound -> interrupted && bound.untilNanos() >= untilNanos

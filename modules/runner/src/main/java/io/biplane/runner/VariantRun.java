@@ -17,6 +17,7 @@ import io.biplane.runner.api.RunRequest;
 import io.biplane.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.runner.api.StepOutcome;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.runner.audit.Audit;
 import io.biplane.runner.budget.ClusterHealth;
 import io.biplane.runner.budget.Convergence;
 import io.biplane.runner.driven.DrivenRun;
@@ -26,6 +27,7 @@ import io.biplane.runner.expect.EarlyEnds;
 import io.biplane.runner.step.StepWatch;
 import io.biplane.runner.step.Waiting;
 import io.biplane.scenario.expect.Metric;
+import io.biplane.scenario.model.RunTimes;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.scenario.timeline.StepTrigger;
@@ -56,6 +58,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 
 /** One variant of a scenario, from an empty world to its result. */
 final class VariantRun implements AutoCloseable {
@@ -260,6 +264,10 @@ final class VariantRun implements AutoCloseable {
         boolean interrupted = driven.isCutShort;
         List<Lane> lanes = recording.isKept() ? recorder.lanes(targets::nameOf, ended) : List.of();
         MessageLog kept = messages.log(targets::nameOf, ended);
+        List<String> withoutQuorum = Availability.withoutQuorum(world.clusters()).stream()
+                .map(targets::nameOf)
+                .sorted()
+                .toList();
         facts.buggified(simulation().disruptiveFirings(), zero);
         Reasons reasons = new Reasons(
                 new Troubles(facts, losses, faults, lanes, voters.named(targets::nameOf)), ended);
@@ -269,8 +277,21 @@ final class VariantRun implements AutoCloseable {
             stop.attempt(() -> loads.end(scenario.times().graceNanos()));
         }
         closeSamples(ended, interrupted);
+        Optional<Audit> audit = interrupted || stop.crash().isPresent()
+                ? Optional.empty()
+                : Optional.of(new Audit(
+                        new Audit.Subject(
+                                scenario,
+                                world.clusters(),
+                                loads,
+                                world.streams().watch(),
+                                world.inventory(),
+                                targets::nameOf,
+                                zero),
+                        timeline.fired(),
+                        timeline.checks()));
         VariantOutcome outcome =
-                new VariantOutcome(scenario, recorder, loads, timeline, faults, ended);
+                new VariantOutcome(scenario, recorder, loads, timeline, faults, ended, audit);
         if (!interrupted) {
             stop.attempt(() -> recover(executor, targets));
         }
@@ -289,7 +310,8 @@ final class VariantRun implements AutoCloseable {
                 scraper.scrapes(),
                 explainer,
                 world.streams().results(ended),
-                refusals);
+                refusals,
+                withoutQuorum);
         return stop.crash()
                 .map(crash -> outcome.stopped(
                         seen, EarlyEnds.check(scenario, crash, world.clusters(), targets::nameOf)))
@@ -466,8 +488,29 @@ final class VariantRun implements AutoCloseable {
 
         @Override
         public void runUntil(long atNanos) {
-            long end = reading.map(r -> r.end(atNanos)).orElse(atNanos);
-            while (at < end && !request.interrupted().getAsBoolean()) {
+            runUntil(() -> atNanos);
+        }
+
+        @Override
+        public void runToHorizon() {
+            RunTimes times = scenario.times();
+            runUntil(() -> {
+                OptionalLong ended =
+                        times.isAuto() ? timeline.endedAtNanos() : OptionalLong.empty();
+                return ended.isEmpty()
+                        ? times.horizonNanos()
+                        : Math.clamp(
+                                ended.getAsLong() + RunTimes.AUTO_TAIL_NANOS,
+                                times.lengthNanosMin(),
+                                times.horizonNanos());
+            });
+        }
+
+        /** @param untilNanos asked again whenever time has passed */
+        private void runUntil(LongSupplier untilNanos) {
+            long atNanos = untilNanos.getAsLong();
+            while (at < reachable(atNanos) && !request.interrupted().getAsBoolean()) {
+                long end = reachable(atNanos);
                 long look = looksClosely() ? LEASES_NANOS : PROGRESS_NANOS;
                 long boundary = at / PROGRESS_NANOS * PROGRESS_NANOS + PROGRESS_NANOS;
                 long latest = Math.min(
@@ -477,9 +520,14 @@ final class VariantRun implements AutoCloseable {
                 long from = at;
                 at = reading.map(r -> r.nextStop(from, next)).orElse(next);
                 simulation().runUntil(zero + at);
+                atNanos = untilNanos.getAsLong();
                 reached(at < atNanos);
             }
             isCutShort |= at < atNanos;
+        }
+
+        private long reachable(long atNanos) {
+            return reading.map(r -> r.end(atNanos)).orElse(atNanos);
         }
 
         private boolean looksClosely() {

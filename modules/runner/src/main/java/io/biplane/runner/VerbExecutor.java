@@ -36,6 +36,7 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -98,6 +99,9 @@ final class VerbExecutor {
          * happened if that never does.
          */
         void awaits(StepOutcome.Ending ending, String otherwise);
+
+        /** Says how far it is, if the run ends before it. A later {@link #awaits} replaces that. */
+        void reports(Supplier<String> progress);
 
         /** It waits until the cluster can bear it; with an empty text it does so no more. */
         void heldBack(String why);
@@ -525,6 +529,7 @@ final class VerbExecutor {
         if (verb instanceof ProcessVerb.PowerOff || verb instanceof ProcessVerb.MoveNode) {
             lasting.powerIsLost(firing.nodes());
         }
+        world.inventory().before(verb, firing.sides(), targets::nameOf);
         table.begin(firing);
     }
 }

@@ -13,6 +13,7 @@ import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.sim.SimulationBuilder;
 import io.biplane.runner.api.RunRequest;
+import io.biplane.runner.audit.Inventory;
 import io.biplane.runner.budget.Convergence;
 import io.biplane.runner.replication.Rehearsal;
 import io.biplane.runner.sql.SqlInvariants;
@@ -103,6 +104,7 @@ final class World {
     private final StagingWatch stagings;
     private final Rehearsal streams;
     private final SqlInvariants invariants;
+    private final Inventory inventory;
 
     /** Present if the scenario asks for {@code restores_equal}. */
     private final Optional<RestoreCheck> restores;
@@ -188,6 +190,7 @@ final class World {
                 streams.listener(listener));
         scenario.loads().forEach(load -> loads.add(Translation.load(load)));
         this.invariants = new SqlInvariants(scenario, clusters, simulation, loads);
+        this.inventory = new Inventory(scenario, clusters);
     }
 
     /**
@@ -506,6 +509,10 @@ final class World {
 
     SqlInvariants invariants() {
         return invariants;
+    }
+
+    Inventory inventory() {
+        return inventory;
     }
 
     StagingWatch stagings() {

@@ -62,6 +62,7 @@ class NothingToCheckTest {
                         timeline: [{ at: 2s, wipe: all_nodes }]
                         horizon: 3s
                         expect:
+                          overall: { ranges_lost: at least 1 }
                           always: [indexes_equal, zones_obeyed, effective_settings, cluster_isolation, rows_consistent(rec),
                             no_lost_writes(kv), linearizable(kv), span_counts(kv), bank_total(bank), serializable(lists)]
                         """, """
@@ -105,7 +106,7 @@ class NothingToCheckTest {
                         timeline: [{ at: 8s, wipe: west.all_nodes }]
                         horizon: 9s
                         expect:
-                          overall: { dr.rpo: < 1m, dr.rto: < 1m, dr.lost_writes: 0 }
+                          overall: { dr.rpo: < 1m, dr.rto: < 1m, dr.lost_writes: 0, ranges_lost: at least 1 }
                         """, """
                         standby_equal: no running node has the data of west.main
                         dr.rpo: no complete failover
@@ -115,7 +116,7 @@ class NothingToCheckTest {
                 new Row("the standby never starts", TWO + """
                         timeline: [{ at: 0s, wipe: west.all_nodes }]
                         horizon: 1s
-                        expect: { overall: { dr.lag: < 1m } }
+                        expect: { overall: { dr.lag: < 1m, ranges_lost: at least 1 } }
                         """, """
                         standby_equal: was never created
                         dr.lag: no replicated time

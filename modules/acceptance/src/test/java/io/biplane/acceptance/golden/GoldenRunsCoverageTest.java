@@ -113,6 +113,7 @@ class GoldenRunsCoverageTest {
                 Stream.of(
                         "duration",
                         Metric.RangesWithoutQuorum.WORD,
+                        Metric.RangesLost.WORD,
                         Metric.UnderreplicatedTime.WORD),
                 (word, file) -> isHeldAndBroken(file, word));
         assertCovered(
@@ -124,8 +125,8 @@ class GoldenRunsCoverageTest {
                         .allMatch(metric -> isHeldAndBroken(file, "dr\\." + metric.word() + " ")));
         assertThat(Metric.class.getPermittedSubclasses())
                 .as(
-                        "kinds of measures: of a load, of a stream, of events, of quorums, of replicas, of a step")
-                .hasSize(6);
+                        "kinds of measures: of a load, of a stream, of events, of quorums, of losses, of replicas, of a step")
+                .hasSize(7);
     }
 
     @Test

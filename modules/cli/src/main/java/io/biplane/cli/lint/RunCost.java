@@ -102,7 +102,7 @@ public record RunCost(
     }
 
     private static double seconds(Scenario scenario) {
-        return scenario.horizonNanos() / 1e9 + EXTRA_SECONDS;
+        return scenario.times().lengthNanosMin() / 1e9 + EXTRA_SECONDS;
     }
 
     private static RunCost ofNodes(Scenario scenario, ClusterSpec cluster) {
@@ -175,7 +175,7 @@ public record RunCost(
         Arrivals arrivals = load.arrivals();
         double seconds = Math.max(
                         0,
-                        Math.min(arrivals.untilNanos(), scenario.horizonNanos())
+                        Math.min(arrivals.untilNanos(), scenario.times().lengthNanosMin())
                                 - arrivals.fromNanos())
                 / 1e9;
         double operations = rate(load, statements) * seconds;

@@ -115,6 +115,7 @@ class MisleadingAnswersTest {
                 clusters: { e: { nodes: 3, storage: heap } }
                 timeline: [ { at: 1s, wipe: [n1, n2] } ]
                 budget: { quiet: [[2s, 4s]] }
+                expect: { overall: { ranges_lost: at least 0 } }
                 horizon: 4s
                 """);
         assertThat(run("shrink ./a.yaml --out ./small.yaml")).isZero();

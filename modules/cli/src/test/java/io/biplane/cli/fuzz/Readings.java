@@ -28,8 +28,10 @@ record Readings(Account account, Parts parts) {
                 ofLoad.metric() != LoadMetric.RETRIES
                         && ofLoad.metric() != LoadMetric.TIME_TO_RECOVER;
             case Metric.OfEvents _, Metric.StepDuration _ -> true;
-            case Metric.OfStream _, Metric.RangesWithoutQuorum _, Metric.UnderreplicatedTime _ ->
-                false;
+            case Metric.OfStream _,
+                    Metric.RangesWithoutQuorum _,
+                    Metric.RangesLost _,
+                    Metric.UnderreplicatedTime _ -> false;
         };
     }
 

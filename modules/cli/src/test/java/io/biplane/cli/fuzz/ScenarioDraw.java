@@ -85,6 +85,7 @@ final class ScenarioDraw {
             // What is left out has no time during which anything is measured.
             boolean omits = key == ScenarioKeys.FAULTS || key == ScenarioKeys.OMIT;
             boolean isBarred = key == ScenarioKeys.EXPECT
+                    || key == ScenarioKeys.MAX_HORIZON
                     || key == ScenarioKeys.STREAMS
                     || key == SqlKeys.SET_UP
                     || key == SqlKeys.FILES
@@ -259,7 +260,8 @@ final class ScenarioDraw {
 
     /** The keys that have to be there, and others by chance. */
     private Tree section(SectionShape section, double chance) {
-        List<String> left = new ArrayList<>();
+        // The oracle does not judge unfinished steps.
+        List<String> left = new ArrayList<>(List.of(StepKeys.MAY_NOT_FINISH.name()));
         for (SectionShape.Choice choice : section.choices()) {
             left.addAll(choice.keys());
             boolean isWanted = choice.keys().contains(wanted) && random.chance(0.5);

@@ -142,6 +142,7 @@ public final class TestTrace {
                         read.trigger(),
                         read.verb(),
                         kept.forNanos(),
+                        read.mayNotFinish(),
                         read.position()))
                 .orElse(read);
         begun.add(step);

@@ -258,6 +258,7 @@ final class RunChaos extends InstanceFaultCalls implements Chaos {
                         new StepTrigger.At(now),
                         read.verb(),
                         read.forNanos(),
+                        read.mayNotFinish(),
                         read.position()));
         Stream.of(excused).forEach(ending -> test.run().excuse(read.id(), ending));
         test.runUntil(now + TestTrace.STEP_NANOS);

@@ -65,6 +65,18 @@ public final class ReplicaContents {
                 .findFirst();
     }
 
+    /**
+     * Whether {@link #values} shows every acknowledged write. A replica may lag, and a committed
+     * write may still be an intent.
+     */
+    public boolean showsAllAcknowledged(RangeDescriptor range, Span span) {
+        return newestFirst(range)
+                .filter(probe -> probe.values(span).isPresent())
+                .limit(1)
+                .anyMatch(probe -> probe.appliedIndex() >= ranges.get(range.id()).acknowledgedIndex
+                        && !probe.hasIntents(span));
+    }
+
     /** Whether all replicas of a range run, and none of them is about to get a snapshot. */
     public boolean isSettled(RangeDescriptor range) {
         return !range.isChanging()

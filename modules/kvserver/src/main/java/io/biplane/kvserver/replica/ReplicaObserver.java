@@ -149,6 +149,11 @@ public interface ReplicaObserver {
             return Optional.empty();
         }
 
+        /** Whether it has an intent in a span, or cannot read its intents. */
+        default boolean hasIntents(Span span) {
+            return false;
+        }
+
         /** Puts versions on its disk without Raft, for a run's set-up. They take no time. */
         default void preload(SpanSnapshot versions) {}
 

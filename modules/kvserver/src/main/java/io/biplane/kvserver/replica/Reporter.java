@@ -14,6 +14,7 @@ import io.biplane.kvserver.apply.RangeState;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.kvserver.change.LeaseMeasurement;
 import io.biplane.kvserver.command.Outgoing;
+import io.biplane.kvserver.evaluate.Intents;
 import io.biplane.kvserver.evaluate.ReplayRecords;
 import io.biplane.raft.ReplicaId;
 import io.biplane.raft.message.RaftMessage;
@@ -147,6 +148,15 @@ final class Reporter {
         @Override
         public Optional<List<Version>> versions(Span span) {
             return Reporter.this.versions(span);
+        }
+
+        @Override
+        public boolean hasIntents(Span span) {
+            try {
+                return !new Intents(context.engine(), context.range()).in(span).isEmpty();
+            } catch (DamagedStoreException rotten) {
+                return true;
+            }
         }
 
         @Override

@@ -49,14 +49,21 @@ public final class LiveConsole implements RunObserver {
             String label = scenario.variant().label();
             String done = atNanos < 0
                     ? "setting up the cluster"
-                    : Rows.format(
-                            "virtual %s of %s  %d%%",
-                            Rows.time(atNanos), Rows.time(scenario.horizonNanos()), percent());
+                    : scenario.times().isAuto()
+                            ? "virtual " + Rows.time(atNanos)
+                            : Rows.format(
+                                    "virtual %s of %s  %d%%",
+                                    Rows.time(atNanos),
+                                    Rows.time(scenario.horizonNanos()),
+                                    percent());
             return label.isEmpty() ? done : label + " " + done;
         }
 
         String briefly() {
-            return scenario.variant().label() + " " + percent() + "%";
+            return scenario.variant().label() + " "
+                    + (scenario.times().isAuto()
+                            ? Rows.time(Math.max(0, atNanos))
+                            : percent() + "%");
         }
 
         private long percent() {
@@ -144,9 +151,13 @@ public final class LiveConsole implements RunObserver {
                 scenario.seed(),
                 nodes,
                 nodes == 1 ? "node" : "nodes",
-                Rows.time(scenario.horizonNanos()),
+                horizon(scenario),
                 header.buildId());
         return Screen.clip(options.style().plain(scenario.name()), Screen.COLUMNS / 3) + rest;
+    }
+
+    static String horizon(Scenario scenario) {
+        return scenario.times().isAuto() ? "auto" : Rows.time(scenario.horizonNanos());
     }
 
     private String header(Scenario scenario, String buildId) {
@@ -166,7 +177,7 @@ public final class LiveConsole implements RunObserver {
                         "seed=" + scenario.seed(),
                         described,
                         scenario.loads().isEmpty() ? "no load" : loads,
-                        "horizon " + Rows.time(scenario.horizonNanos()),
+                        "horizon " + horizon(scenario),
                         "build " + buildId));
     }
 

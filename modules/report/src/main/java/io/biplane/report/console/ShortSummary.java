@@ -179,7 +179,7 @@ public final class ShortSummary {
                                         : ": " + Cause.words(outage.chain()))));
             });
             LostQuorums.of(variant)
-                    .ifPresent(text ->
+                    .forEach(text ->
                             all.add(new Ranked(true, Long.MAX_VALUE, prefix(variant) + text)));
             // Ranked as the longest outage: its many small ones would push it off the screen.
             LostQuorums.ofSystemData(variant)
@@ -222,8 +222,13 @@ public final class ShortSummary {
         List<Unmet> unmet = Unmet.of(result);
         String tally = Unmet.tally(result);
         if (unmet.isEmpty()) {
+            boolean isNoted = result.variants().stream()
+                    .anyMatch(variant -> !variant.findings().notes().isEmpty());
             return new Screen.Block(
-                    "EXPECTATIONS", List.of(), List.of(signed(Outcome.HELD, tally)), 1);
+                    "EXPECTATIONS",
+                    List.of(),
+                    List.of(signed(isNoted ? Outcome.UNKNOWN : Outcome.HELD, tally)),
+                    1);
         }
         List<List<String>> entries = unmet.stream()
                 .map(one -> signed(

@@ -260,7 +260,7 @@ public final class Summary {
             }
         }
         worst.rest("outages", "results.json").ifPresent(this::line);
-        LostQuorums.of(variant).ifPresent(text -> line("    " + style.plain(text)));
+        LostQuorums.of(variant).forEach(text -> line("    " + style.plain(text)));
         LostQuorums.ofSystemData(variant).forEach(text -> line("    " + style.plain(text)));
         int width = variant.course().series().stream()
                 .mapToInt(series -> series.label().length())

@@ -47,7 +47,7 @@ public final class SweepConsole {
                 : "  " + header.scenarios().size() + " variants";
         line(options.style()
                 .plain(header.first().name() + "  seeds=" + seeds + variants + "  horizon "
-                        + Rows.time(header.first().horizonNanos()) + "  build "
+                        + LiveConsole.horizon(header.first()) + "  build "
                         + header.buildId()));
     }
 

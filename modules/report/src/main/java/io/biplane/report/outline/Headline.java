@@ -1,5 +1,6 @@
 package io.biplane.report.outline;
 
+import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.StepOutcome;
 import io.biplane.runner.api.VariantResult;
@@ -42,8 +43,22 @@ public final class Headline {
             return "The run ended before the cluster was set up.";
         }
         Headline headline = new Headline(result);
-        return headline.step() + headline.errors() + "."
+        return headline.loss() + headline.step() + headline.errors() + "."
                 + headline.failover().orElseGet(headline::peak);
+    }
+
+    /** Lost data comes first, because clients need not have noticed it. */
+    private String loss() {
+        return Unmet.of(result).stream()
+                .flatMap(unmet -> unmet.check().stream()
+                        .filter(check -> check.name().equals(CheckResult.NO_LOST_RANGES))
+                        .map(check -> check.detail()
+                                + (result.variants().size() == 1
+                                        ? ""
+                                        : " with " + unmet.variant().variant().label())
+                                + ". "))
+                .findFirst()
+                .orElse("");
     }
 
     /**

@@ -12,8 +12,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Names the ranges that had no quorum while clients had an outage. */
+/** Names the ranges that had no quorum at the end, or while clients had an outage. */
 @NullMarked
 public final class LostQuorums {
     /** With two clusters, the cluster's name comes first. */
@@ -24,17 +25,22 @@ public final class LostQuorums {
 
     private LostQuorums() {}
 
-    /** Such as {@code no quorum at the end: main.kv/2, main.kv/5}; empty if there are none. */
-    public static Optional<String> of(VariantResult variant) {
-        List<Lane> lost = lost(variant);
-        boolean areAllLeft = lost.stream()
-                .allMatch(lane -> lane.segments().getLast().untilNanos()
-                        >= variant.trace().endedAtNanos());
-        return lost.isEmpty()
-                ? Optional.empty()
-                : Optional.of("no quorum " + (areAllLeft ? "at the end" : "during an outage") + ": "
-                        + Outage.listed(
-                                lost.stream().map(Lane::subject).sorted().toList()));
+    /** Such as {@code no quorum at the end: main.kv/2, main.kv/5}, and the like of outages. */
+    public static List<String> of(VariantResult variant) {
+        List<String> atEnd = variant.course().withoutQuorum();
+        List<String> earlier = lost(variant).stream()
+                .map(Lane::subject)
+                .filter(range -> !atEnd.contains(range))
+                .sorted()
+                .toList();
+        return Stream.concat(listed("at the end", atEnd), listed("during an outage", earlier))
+                .toList();
+    }
+
+    private static Stream<String> listed(String when, List<String> ranges) {
+        return ranges.isEmpty()
+                ? Stream.empty()
+                : Stream.of("no quorum " + when + ": " + Outage.listed(ranges));
     }
 
     /**

@@ -43,19 +43,33 @@ public record Unmet(
         return List.copyOf(all);
     }
 
-    /** Such as {@code 2 of 14 expectations failed}. */
+    /**
+     * Such as {@code 2 of 14 expectations failed}. Notes that make a run inconclusive count as
+     * undecided, and so do default checks that are only remarked on.
+     */
     public static String tally(RunResult result) {
-        long all = result.variants().stream()
-                .mapToLong(variant -> variant.findings().checks().size()
-                        + variant.findings().thresholds().size())
+        List<VariantResult.Findings> findings =
+                result.variants().stream().map(VariantResult::findings).toList();
+        long remarked = findings.stream()
+                .mapToLong(VariantResult.Findings::undecidedDefaultCount)
                 .sum();
+        long noted = findings.stream().mapToLong(found -> found.notes().size()).sum();
+        long all = remarked
+                + noted
+                + findings.stream()
+                        .mapToLong(found ->
+                                found.checks().size() + found.thresholds().size())
+                        .sum();
         List<Unmet> unmet = of(result);
         long failed =
                 unmet.stream().filter(one -> one.outcome == Outcome.BROKEN).count();
-        long undecided = unmet.size() - failed;
+        long undecided = unmet.size() - failed + remarked + noted;
         String ofAll = " of " + all + (all == 1 ? " expectation" : " expectations");
-        if (unmet.isEmpty()) {
-            return all == 0 ? "no expectations" : all + ofAll + " passed";
+        if (unmet.isEmpty() && noted == 0) {
+            return all == 0
+                    ? "no expectations"
+                    : (all - remarked) + ofAll + " passed"
+                            + (remarked == 0 ? "" : ", " + remarked + " could not be decided");
         }
         if (failed == 0) {
             return undecided + ofAll + " could not be decided";

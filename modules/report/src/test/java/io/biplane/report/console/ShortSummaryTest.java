@@ -119,7 +119,7 @@ class ShortSummaryTest {
 
         assertThat(Headline.of(run(restart.formatted("", "8s")))).startsWith("Restarted n1 in ");
         assertThat(Headline.of(run(restart.formatted(noQuorum, "65s"))))
-                .startsWith("Ran \"restart n1\" in ");
+                .matches("\\d+ ranges with .* are lost for good: .*\\. Ran \"restart n1\" in .*");
         assertThat(Headline.of(run(refused))).matches("Ran \"restart n1.*, refused\" in .*");
     }
 

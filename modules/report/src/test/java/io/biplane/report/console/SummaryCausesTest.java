@@ -43,7 +43,9 @@ class SummaryCausesTest {
                   - { at: 4s, slow_disk: { node: n1, sync: 2ms } }
                 horizon: 6s
                 """);
-        assertThat(Headline.of(result)).startsWith("Wiped n1 at 3.0 s and clients saw");
+        assertThat(Headline.of(result))
+                .matches(
+                        "\\d+ ranges with .*B of main.kv are lost for good: main.kv/1, .*\\. Wiped n1 at 3.0 s and clients saw.*");
     }
 
     @Test

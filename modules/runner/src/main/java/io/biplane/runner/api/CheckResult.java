@@ -43,6 +43,10 @@ public record CheckResult(
     /** Name of the check that a cluster can be set up as it is written. */
     public static final String SET_UP = "set_up";
 
+    /** Name of the check that no range is lost for good. A run has it only if it fails. */
+    public static final String NO_LOST_RANGES = "no_lost_ranges";
+
+    private static final String FINISHED = "finished(";
     private static final String STRICT = "strict ";
     private static final String QUIET = "quiet from ";
     private static final String ACKNOWLEDGED = "acknowledged(";
@@ -88,6 +92,16 @@ public record CheckResult(
                 .map(step -> "step " + step.group())
                 .filter(whole -> name.equals(whole) || name.startsWith(whole + "#"))
                 .findFirst();
+    }
+
+    /** Name of the check that an operator's step has finished. */
+    public static String nameOfFinished(String step) {
+        return FINISHED + step + ")";
+    }
+
+    /** Whether it says that the run ended before an operator's step did. */
+    public boolean isOfUnfinishedStep() {
+        return kind == Kind.STEP && name.startsWith(FINISHED);
     }
 
     /** Name of the check that a step has happened as written. */

@@ -263,6 +263,8 @@ public record VariantResult(
             List<StepOutcome> steps,
             List<String> remarks,
             List<String> refusals) {
+        private static final String DEFAULT_CHECK = "default check ";
+
         /** Of a run of which nothing was expected. */
         public static final Findings NONE =
                 new Findings(List.of(), List.of(), List.of(), List.of(), List.of());
@@ -285,6 +287,18 @@ public record VariantResult(
                 List<String> notes,
                 List<StepOutcome> steps) {
             this(checks, thresholds, measures, notes, steps, List.of(), List.of());
+        }
+
+        /** The remark on a default check that is undecided, and leaves the verdict alone. */
+        public static String remarkOn(CheckResult undecided) {
+            return DEFAULT_CHECK + undecided.name() + " is undecided: " + undecided.detail();
+        }
+
+        /** How many such remarks there are. */
+        public long undecidedDefaultCount() {
+            return remarks.stream()
+                    .filter(remark -> remark.startsWith(DEFAULT_CHECK))
+                    .count();
         }
 
         /** The refusals, notes and remarks. */
@@ -342,6 +356,7 @@ public record VariantResult(
      * @param streams one for each replication stream, in file order
      * @param restores those that move clients, in the order in which they began
      * @param past what of the run no search counts as tried
+     * @param withoutQuorum names of the ranges that had no quorum at the end, sorted
      */
     public record Course(
             List<FaultWindow> faults,
@@ -352,7 +367,8 @@ public record VariantResult(
             Map<String, Long> buggified,
             List<StreamCourse> streams,
             List<RestoreCourse> restores,
-            Past past) {
+            Past past,
+            List<String> withoutQuorum) {
         /** Of a run in which nothing happened. */
         public static final Course NONE = new Course(
                 List.of(),
@@ -366,6 +382,7 @@ public record VariantResult(
             faults = List.copyOf(faults);
             streams = List.copyOf(streams);
             restores = List.copyOf(restores);
+            withoutQuorum = List.copyOf(withoutQuorum);
             lanes = List.copyOf(lanes);
             series = List.copyOf(series);
             uses = List.copyOf(uses);
@@ -380,7 +397,9 @@ public record VariantResult(
                 List<MachineUse> uses,
                 ChangesSeen changes,
                 Map<String, Long> buggified) {
-            this(faults, lanes, series, uses, changes, buggified, List.of(), List.of(), Past.NONE);
+            this(
+                    faults, lanes, series, uses, changes, buggified, List.of(), List.of(),
+                    Past.NONE, List.of());
         }
     }
 

@@ -80,7 +80,7 @@ public record Planting(Canary canary) implements Driver {
 
     @Override
     public void drive(DrivenRun run) {
-        run.runUntil(run.scenario().horizonNanos() / 2);
+        run.runUntil(run.scenario().times().lengthNanosMin() / 2);
         switch (canary) {
             case HISTORY -> load(run.scenario()).ifPresent(load -> addWrite(run, load));
             case INVARIANT -> run.clusters().all().forEach(Planting::tellInvariants);

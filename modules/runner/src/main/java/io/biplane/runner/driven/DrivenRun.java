@@ -23,6 +23,9 @@ public interface DrivenRun {
     /** Lets time pass. It stops short when the user interrupts. */
     void runUntil(long atNanos);
 
+    /** Lets time pass until the horizon; with {@code horizon: auto}, until the steps have ended. */
+    void runToHorizon();
+
     /**
      * Begins a step that the file does not have. It fires when its trigger says so, at once if its
      * time has gone by.

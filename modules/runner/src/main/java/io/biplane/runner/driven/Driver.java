@@ -4,7 +4,7 @@ package io.biplane.runner.driven;
 @FunctionalInterface
 public interface Driver {
     /** Lets the run go on to the scenario's horizon. */
-    Driver TO_HORIZON = run -> run.runUntil(run.scenario().horizonNanos());
+    Driver TO_HORIZON = DrivenRun::runToHorizon;
 
     /**
      * Lets time pass, and does to the clusters what it likes between. When it returns, the loads

@@ -28,6 +28,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.LongBinaryOperator;
+import java.util.function.LongUnaryOperator;
 
 /** Measures each threshold of a scenario in each window its scope means. */
 public final class ThresholdEvaluator {
@@ -44,6 +45,7 @@ public final class ThresholdEvaluator {
     private final StreamMeasures streams;
     private final SortedMap<Long, Integer> rangesWithoutQuorum;
     private final LongBinaryOperator underreplicatedNanos;
+    private final LongUnaryOperator rangesLost;
 
     private final long endNanos;
 
@@ -58,6 +60,7 @@ public final class ThresholdEvaluator {
      *
      * @param rangesWithoutQuorum by the time of each sample
      * @param underreplicatedNanos between two instants
+     * @param rangesLost before an instant
      */
     public ThresholdEvaluator(
             Scenario scenario,
@@ -67,7 +70,9 @@ public final class ThresholdEvaluator {
             StreamMeasures streams,
             SortedMap<Long, Integer> rangesWithoutQuorum,
             LongBinaryOperator underreplicatedNanos,
+            LongUnaryOperator rangesLost,
             Windows windows) {
+        this.rangesLost = rangesLost;
         this.rangesWithoutQuorum = rangesWithoutQuorum;
         this.underreplicatedNanos = underreplicatedNanos;
         this.streams = streams;
@@ -452,6 +457,9 @@ public final class ThresholdEvaluator {
                     .stream()
                     .mapToDouble(Integer::doubleValue)
                     .max();
+        }
+        if (metric instanceof Metric.RangesLost) {
+            return OptionalDouble.of(rangesLost.applyAsLong(window.untilNanos()));
         }
         if (metric instanceof Metric.UnderreplicatedTime) {
             return OptionalDouble.of(

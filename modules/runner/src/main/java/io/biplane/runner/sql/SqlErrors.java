@@ -25,8 +25,15 @@ public final class SqlErrors {
     private SqlErrors() {}
 
     /** @param error with its SQLSTATE first */
-    static boolean isOwn(String error) {
+    public static boolean isOwn(String error) {
         return OWN.matcher(error).lookingAt();
+    }
+
+    /**
+     * Whether a SQLSTATE says that a database, schema, table, column, type or function is missing.
+     */
+    static boolean isOfMissingObject(String code) {
+        return List.of("3D000", "3F000", "42P01", "42703", "42704", "42883").contains(code);
     }
 
     /** SQLSTATE, message and hint. */

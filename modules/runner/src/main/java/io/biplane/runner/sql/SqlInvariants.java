@@ -77,8 +77,10 @@ public final class SqlInvariants {
         if (simulation.nowNanos() - zeroNanos + everyNanos < scenario.horizonNanos()
                 && watch.violation.isEmpty()) {
             simulation.after(everyNanos, () -> {
-                ask(invariant, watch, false);
-                repeat(invariant, watch, everyNanos);
+                if (!loads.areOver()) {
+                    ask(invariant, watch, false);
+                    repeat(invariant, watch, everyNanos);
+                }
             });
         }
     }
@@ -146,8 +148,11 @@ public final class SqlInvariants {
         long atNanos = simulation.nowNanos() - zeroNanos;
         watch.lastError = result.error();
         if (result.error().isPresent()) {
-            // Before the end, a step may still create what the query names.
-            if (isFinal && SqlErrors.isOwn(result.error().get().code())) {
+            String code = result.error().get().code();
+            // Until the query first succeeds, a step may still create what it names.
+            boolean isEarly =
+                    !isFinal && watch.passedCount == 0 && SqlErrors.isOfMissingObject(code);
+            if (SqlErrors.isOwn(code) && !isEarly) {
                 watch.violation = Optional.of(Finding.broken(
                                 "the query failed: "
                                         + SqlErrors.text(result.error().get()),

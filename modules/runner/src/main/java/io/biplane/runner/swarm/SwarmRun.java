@@ -40,7 +40,7 @@ public record SwarmRun(
         HELD,
         /** Everything held, and no fault took effect, or no operation was acknowledged. */
         VACUOUS,
-        /** Its budget ended first, a checker gave up, or an outage leaves a bound undecided. */
+        /** Its budget ended first, a step did not finish, or a check or a bound is undecided. */
         RAN_OUT,
         /** Something was broken. */
         BROKEN
@@ -163,7 +163,10 @@ public record SwarmRun(
         if (run.ending() == SeedRun.Ending.FAILED) {
             return Verdict.BROKEN;
         }
-        if (!isServed || hasFaults && reach.faults().isEmpty()) {
+        boolean isUnfinished = run.variants().stream()
+                .flatMap(variant -> variant.checks().stream())
+                .anyMatch(CheckResult::isOfUnfinishedStep);
+        if (!isUnfinished && (!isServed || hasFaults && reach.faults().isEmpty())) {
             return Verdict.VACUOUS;
         }
         return firstUndecided(run).isPresent() ? Verdict.RAN_OUT : Verdict.HELD;
@@ -173,8 +176,9 @@ public record SwarmRun(
         return run.variants().stream()
                 .flatMap(variant -> Stream.concat(
                         variant.checks().stream()
-                                .filter(check -> check.kind() == CheckResult.Kind.ALWAYS
-                                        && check.outcome() == Outcome.UNKNOWN)
+                                .filter(check -> check.isOfUnfinishedStep()
+                                        || check.kind() == CheckResult.Kind.ALWAYS
+                                                && check.outcome() == Outcome.UNKNOWN)
                                 .map(check -> check.name() + ": " + check.detail()),
                         variant.thresholds().stream()
                                 .filter(ThresholdResult::isInDoubt)

@@ -104,6 +104,21 @@ public sealed interface Metric {
         }
     }
 
+    /** The ranges that were lost for good by the end of the window: {@code ranges_lost}. */
+    record RangesLost() implements Metric {
+        public static final String WORD = "ranges_lost";
+
+        @Override
+        public String text() {
+            return WORD;
+        }
+
+        @Override
+        public Unit unit() {
+            return Unit.COUNT;
+        }
+    }
+
     /** For how long some range had a voter on a node that is not live. */
     record UnderreplicatedTime() implements Metric {
         public static final String WORD = "underreplicated_time";

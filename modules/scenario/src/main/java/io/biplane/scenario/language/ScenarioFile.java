@@ -445,6 +445,11 @@ public final class ScenarioFile {
         return TreeWriter.write(ScenarioKeys.SCENARIO.complete(definite));
     }
 
+    /** Whether the file or an override gives a top-level key, which otherwise has its default. */
+    public boolean sets(String key) {
+        return tree.at(key).isPresent();
+    }
+
     /** The same as a tree, and without what holds by default: as a person would write it. */
     public Tree shortened(long runSeed) {
         return ScenarioKeys.SCENARIO.shorten(definite(tree, runSeed));

@@ -42,6 +42,7 @@ public final class StepReader {
             "omit",
             "from",
             "horizon",
+            "max_horizon",
             "strict",
             ScenarioFile.LESSON);
 

@@ -1,6 +1,7 @@
 package io.biplane.scenario.language;
 
 import io.biplane.scenario.expect.Check;
+import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.language.grammar.ExpectShape;
 import io.biplane.scenario.language.grammar.LoadKeys;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
@@ -19,6 +20,9 @@ final class SwarmExpectations {
     private static final String EXPECT = ScenarioKeys.EXPECT.name();
     private static final String ALWAYS = ExpectShape.ALWAYS.name();
     private static final String AS_WRITTEN = ExpectShape.AS_WRITTEN.name();
+
+    private static final String OVERALL = "overall";
+    private static final String LOST = Metric.RangesLost.WORD;
 
     private SwarmExpectations() {}
 
@@ -43,6 +47,14 @@ final class SwarmExpectations {
                 Tree off = new Tree.Scalar("false", true, written.position());
                 rest = Overlay.set(rest, keys, off, _ -> false).orElse(rest);
             }
+        }
+        // Nor may a loss that the file shows as it is written fail a seed.
+        boolean allowsLoss = file.at(EXPECT, AS_WRITTEN).map(Tree::keys).orElse(List.of()).stream()
+                .anyMatch(scope -> file.at(EXPECT, AS_WRITTEN, scope, LOST).isPresent());
+        if (allowsLoss && rest.at(EXPECT, OVERALL, LOST).isEmpty()) {
+            Tree any = new Tree.Scalar("at least 0", true, file.position());
+            rest = Overlay.set(rest, List.of(EXPECT, OVERALL, LOST), any, _ -> true)
+                    .orElse(rest);
         }
         return rest;
     }

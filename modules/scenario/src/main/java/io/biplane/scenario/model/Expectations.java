@@ -2,6 +2,7 @@ package io.biplane.scenario.model;
 
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.expect.Coverage;
+import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Threshold;
 import io.biplane.scenario.timeline.FaultBudget;
 
@@ -30,10 +31,16 @@ public record Expectations(
         thresholds = List.copyOf(thresholds);
     }
 
-    /** The same under a budget; without bounds and {@code sometimes} when that is for safety. */
+    /**
+     * The same under a budget; when that is for safety, without {@code sometimes} and without
+     * bounds but those on lost ranges.
+     */
     public Expectations under(FaultBudget allowed) {
+        List<Threshold> ofLoss = thresholds.stream()
+                .filter(bound -> bound.metric() instanceof Metric.RangesLost)
+                .toList();
         return allowed.isSafetyOnly()
-                ? new Expectations(always, List.of(), List.of(), allowed, isStrict)
+                ? new Expectations(always, List.of(), ofLoss, allowed, isStrict)
                 : new Expectations(always, sometimes, thresholds, allowed, isStrict);
     }
 

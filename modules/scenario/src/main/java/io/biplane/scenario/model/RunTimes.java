@@ -11,5 +11,21 @@ import java.util.OptionalLong;
  *     all faults in force
  * @param warmupNanos from scenario zero on, which {@code before} leaves out; empty: until the
  *     clients are connected and no rate rises
+ * @param autoNanosMin present with {@code horizon: auto}: the run ends no earlier than this, and no
+ *     later than {@code horizonNanos}
  */
-public record RunTimes(long horizonNanos, long graceNanos, OptionalLong warmupNanos) {}
+public record RunTimes(
+        long horizonNanos, long graceNanos, OptionalLong warmupNanos, OptionalLong autoNanosMin) {
+    /** How long a run with {@code horizon: auto} goes on after its last step has ended. */
+    public static final long AUTO_TAIL_NANOS = 10_000_000_000L;
+
+    /** Whether the run ends when its steps have. */
+    public boolean isAuto() {
+        return autoNanosMin.isPresent();
+    }
+
+    /** How long the run lasts at least. */
+    public long lengthNanosMin() {
+        return autoNanosMin.orElse(horizonNanos);
+    }
+}

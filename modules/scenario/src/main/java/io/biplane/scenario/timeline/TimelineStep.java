@@ -14,6 +14,7 @@ import java.util.OptionalLong;
  * @param trigger when it fires
  * @param verb what happens
  * @param forNanos after which a fault ends by itself; empty: it stays until healed or has no end
+ * @param mayNotFinish whether the run may end before the step does
  * @param position of the step in the file
  */
 public record TimelineStep(
@@ -22,7 +23,29 @@ public record TimelineStep(
         StepTrigger trigger,
         Verb verb,
         OptionalLong forNanos,
+        boolean mayNotFinish,
         SourcePosition position) {
+    /** A step that has to finish. */
+    public TimelineStep(
+            String id,
+            String group,
+            StepTrigger trigger,
+            Verb verb,
+            OptionalLong forNanos,
+            SourcePosition position) {
+        this(id, group, trigger, verb, forNanos, false, position);
+    }
+
+    /**
+     * Whether it is an operator's work that ends by itself. A fault or a remedy is none; a drain
+     * is, also that of a {@code stop} without {@code for}.
+     */
+    public boolean isOperation() {
+        return verb instanceof ProcessVerb.Drain
+                || verb instanceof ProcessVerb.Stop && forNanos.isEmpty()
+                || !verb.facts().fault() && !(verb instanceof Remedy);
+    }
+
     /** Whether it has a beginning and an end, which a picture shows as a band. */
     public boolean lasts() {
         return forNanos.isPresent() || verb.facts().course().isBand();

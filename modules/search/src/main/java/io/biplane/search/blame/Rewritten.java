@@ -98,6 +98,7 @@ record Rewritten(
                             new StepTrigger.At(moved),
                             other.verb(),
                             other.forNanos(),
+                            other.mayNotFinish(),
                             other.position())));
         }
         return steps;
@@ -175,6 +176,7 @@ record Rewritten(
                 (isAhead ? other : own).trigger(),
                 other.verb(),
                 other.forNanos(),
+                own.mayNotFinish(),
                 own.position());
     }
 
@@ -222,6 +224,7 @@ record Rewritten(
                         other.trigger(),
                         other.verb(),
                         other.forNanos(),
+                        other.mayNotFinish(),
                         other.position()));
             }
         }

@@ -25,6 +25,7 @@ import io.biplane.scenario.language.grammar.StepKeys;
 import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
+import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.timeline.MarkVerb;
@@ -108,12 +109,29 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
             Optional<FailureClass> worst = judged.run().failures().stream()
                     .filter(failure -> failure.kind() != FailureClass.Kind.ABSENCE)
                     .findFirst();
-            worst.ifPresent(failure -> failed.add(new Baseline(tree, scenario, judged, failure)));
+            worst.ifPresent(failure -> failed.add(
+                    new Baseline(tree, scenario, judged, failure).withFixedHorizon(judge)));
             absent.addAll(judged.run().failures());
         }
         return failed.stream()
                 .min(Comparator.comparing(Baseline::failure))
                 .orElseThrow(() -> nothingToShrink(failing, absent));
+    }
+
+    /** The instant at which {@code horizon: auto} ended the run takes the place of its limit. */
+    private Baseline withFixedHorizon(Judge judge) {
+        if (!scenario.times().isAuto()) {
+            return this;
+        }
+        long endNanos = Math.max(scenario.times().lengthNanosMin(), judged.endedAtNanos());
+        Tree fixed = Overlay.set(
+                        Overlay.without(tree, ScenarioKeys.MAX_HORIZON.name()),
+                        ScenarioKeys.HORIZON.name(),
+                        new Tree.Scalar(DurationText.print(endNanos), true, tree.position()))
+                .orElseThrow();
+        return judge.read(TreeWriter.write(fixed))
+                .map(read -> new Baseline(fixed, read, judged, failure))
+                .orElse(this);
     }
 
     private static CommandFailure nothingToShrink(Failing failing, List<FailureClass> absent) {

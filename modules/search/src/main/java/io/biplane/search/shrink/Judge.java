@@ -135,6 +135,7 @@ public record Judge(ScenarioEngine engine, String file, String buildId) {
             @Override
             public void variantEnded(VariantResult result) {
                 digests.add(result.trace().digest());
+                reached[0] = Math.max(reached[0], result.trace().endedAtNanos());
                 result.findings().checks().stream()
                         .filter(check -> check.kind().endsRun())
                         .forEach(check -> reached[0] = check.atNanos().orElse(0));
@@ -143,7 +144,9 @@ public record Judge(ScenarioEngine engine, String file, String buildId) {
         return SeedRun.measure(engine, header(scenario), interrupted, clock)
                 .map(run -> new Judged(
                         run,
-                        run.isStopped() ? reached[0] : scenario.horizonNanos(),
+                        run.isStopped() || scenario.times().isAuto()
+                                ? reached[0]
+                                : scenario.horizonNanos(),
                         fired,
                         digests.stream().findFirst()));
     }

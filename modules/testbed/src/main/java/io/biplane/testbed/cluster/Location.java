@@ -2,7 +2,9 @@ package io.biplane.testbed.cluster;
 
 import io.biplane.base.id.NodeId;
 
-import java.util.EnumSet;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -11,7 +13,8 @@ public final class Location {
     /** A disk that is wiped comes to have another node. */
     private final Set<NodeId> decommissioned = new TreeSet<>();
 
-    private final Set<Harm> harms = EnumSet.noneOf(Harm.class);
+    /** When each came about, in the simulation's time. */
+    private final Map<Harm, Long> harms = new EnumMap<>(Harm.class);
 
     private SimNode machine;
     private int drainCount;
@@ -61,7 +64,7 @@ public final class Location {
 
     /** A record on the disk was damaged on purpose, perhaps before its node has joined. */
     public void damaged() {
-        harms.add(Harm.DAMAGED);
+        harms.putIfAbsent(Harm.DAMAGED, machine.nowNanos());
     }
 
     void wiped() {
@@ -73,16 +76,24 @@ public final class Location {
      * one, and its copies are lost all the same.
      */
     public boolean isDamaged() {
-        return harms.contains(Harm.DAMAGED);
+        return harms.containsKey(Harm.DAMAGED);
+    }
+
+    Optional<Long> damagedAtNanos() {
+        return Optional.ofNullable(harms.get(Harm.DAMAGED));
     }
 
     void forgot() {
-        harms.add(Harm.FORGOT);
+        harms.put(Harm.FORGOT, machine.nowNanos());
     }
 
     /** Whether a loss of power has ever taken from the disk what it had called durable. */
     public boolean hasForgotten() {
-        return harms.contains(Harm.FORGOT);
+        return harms.containsKey(Harm.FORGOT);
+    }
+
+    Optional<Long> forgotAtNanos() {
+        return Optional.ofNullable(harms.get(Harm.FORGOT));
     }
 
     void started() {

@@ -30,9 +30,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -53,7 +53,8 @@ public final class SimNode {
     /** Who is told when the next process starts. */
     private final List<Runnable> toldOfStart = new ArrayList<>();
 
-    private final Set<NodeId> wiped = new TreeSet<>();
+    /** When each node was lost with this machine's disk, in the simulation's time. */
+    private final Map<NodeId, Long> wiped = new TreeMap<>();
 
     /** Binary of the running process, or the one to boot next. */
     private ClusterVersion binary;
@@ -97,14 +98,22 @@ public final class SimNode {
     public void wipe() {
         host.wipeDisk();
         location.wiped();
-        id().ifPresent(wiped::add);
+        id().ifPresent(node -> wiped.putIfAbsent(node, nowNanos()));
         forgetSelfEnd();
         cluster.joins(this);
     }
 
     /** The nodes that were lost when this machine's disk was wiped, in order. */
     public List<NodeId> wipedNodes() {
-        return List.copyOf(wiped);
+        return List.copyOf(wiped.keySet());
+    }
+
+    Optional<Long> wipedAtNanos(NodeId node) {
+        return Optional.ofNullable(wiped.get(node));
+    }
+
+    long nowNanos() {
+        return sim.nowNanos();
     }
 
     /**

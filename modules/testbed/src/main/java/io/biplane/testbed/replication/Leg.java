@@ -183,6 +183,11 @@ public final class Leg {
         return completedAtNanos.isPresent();
     }
 
+    /** Whether its failover is complete, or its job has ended otherwise. */
+    public boolean hasEnded() {
+        return endedAtNanos != CommittedVersions.NEVER;
+    }
+
     public IngestionPlan plan() {
         return plan;
     }
@@ -207,7 +212,8 @@ public final class Leg {
         return failure;
     }
 
-    OptionalLong completedAtNanos() {
+    /** When the failover was complete, in the simulation's time. */
+    public OptionalLong completedAtNanos() {
         return completedAtNanos;
     }
 

@@ -425,6 +425,7 @@ final class ExpectBinder {
         }
         if (text.unit().isEmpty()
                 && (metric instanceof Metric.RangesWithoutQuorum
+                        || metric instanceof Metric.RangesLost
                         || metric instanceof Metric.UnderreplicatedTime
                         || metric instanceof Metric.OfLoad ofLoad
                                 && ofLoad.metric() == LoadMetric.TIME_TO_RECOVER)) {

@@ -8,9 +8,11 @@ import io.biplane.scenario.language.grammar.BudgetKeys;
 import io.biplane.scenario.language.grammar.EnvironmentKeys;
 import io.biplane.scenario.language.grammar.ExpectShape;
 import io.biplane.scenario.language.grammar.Forks;
+import io.biplane.scenario.language.grammar.LoadKeys;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.language.grammar.SqlKeys;
 import io.biplane.scenario.language.grammar.StepKeys;
+import io.biplane.scenario.language.grammar.StreamKeys;
 import io.biplane.scenario.language.grammar.TimingKeys;
 import io.biplane.scenario.language.schema.Fields;
 import io.biplane.scenario.language.schema.MapShape;
@@ -35,6 +37,7 @@ import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.FaultBudget;
+import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 
 import java.util.Comparator;
@@ -53,6 +56,9 @@ public final class ScenarioBinder {
     private static final long TAIL_NANOS = 20_000_000_000L;
 
     private static final long HORIZON_NANOS_MIN = 60_000_000_000L;
+
+    /** The default of {@code max_horizon}. Our choice: a decommission of terabytes fits. */
+    private static final long AUTO_HORIZON_NANOS_MAX = 7_200_000_000_000L;
 
     private final ReadContext context;
     private final Identity identity;
@@ -176,7 +182,7 @@ public final class ScenarioBinder {
                         fields.position(ScenarioKeys.TITLE)),
                 identity.seed(),
                 identity.variant(),
-                times(fields, horizonNanos),
+                times(fields, horizonNanos, omission.timeline(), budget),
                 clusters,
                 environment,
                 streams.specs(),
@@ -187,7 +193,15 @@ public final class ScenarioBinder {
                 omission.omitted(expectations, judged)));
     }
 
-    private RunTimes times(Fields fields, long horizonNanos) {
+    private RunTimes times(
+            Fields fields, long horizonNanos, List<TimelineStep> timeline, FaultBudget budget) {
+        if (fields.has(ScenarioKeys.MAX_HORIZON)
+                && !fields.isBroken(ScenarioKeys.HORIZON)
+                && !isAuto(fields)) {
+            context.note(
+                    fields.position(ScenarioKeys.MAX_HORIZON),
+                    "'max_horizon' has no effect without 'horizon: auto'");
+        }
         Optional<Long> warmup = fields.optional(ScenarioKeys.WARMUP);
         if (!fields.isBroken(ScenarioKeys.HORIZON) && warmup.orElse(0L) >= horizonNanos) {
             context.note(
@@ -198,7 +212,37 @@ public final class ScenarioBinder {
         return new RunTimes(
                 horizonNanos,
                 fields.value(ScenarioKeys.GRACE),
-                warmup.map(OptionalLong::of).orElse(OptionalLong.empty()));
+                warmup.map(OptionalLong::of).orElse(OptionalLong.empty()),
+                isAuto(fields)
+                        ? OptionalLong.of(
+                                Math.min(horizonNanos, autoNanosMin(fields, timeline, budget)))
+                        : OptionalLong.empty());
+    }
+
+    private static boolean isAuto(Fields fields) {
+        return fields.optional(ScenarioKeys.HORIZON)
+                .filter(OptionalLong::isEmpty)
+                .isPresent();
+    }
+
+    /** The end that leaves time for everything to which the file gives an instant. */
+    private static long autoNanosMin(
+            Fields fields, List<TimelineStep> timeline, FaultBudget budget) {
+        long tail = RunTimes.AUTO_TAIL_NANOS;
+        return Stream.of(
+                        timeline.stream()
+                                .map(step -> step.trigger() instanceof StepTrigger.At at
+                                        ? at.atNanos() + step.forNanos().orElse(0) + tail
+                                        : tail),
+                        fields.optional(ScenarioKeys.LOAD).orElse(List.of()).stream()
+                                .map(MapShape.Named::value)
+                                .map(load -> load.optional(LoadKeys.UNTIL)
+                                        .orElse(load.value(LoadKeys.FROM) + tail)),
+                        fields.optional(ScenarioKeys.STREAMS).orElse(List.of()).stream()
+                                .map(stream -> stream.value().value(StreamKeys.AT) + tail),
+                        budget.quiet().stream().map(FaultBudget.Quiet::untilNanos))
+                .flatMap(ends -> ends)
+                .reduce(tail, Math::max);
     }
 
     private Optional<Fork> fork(Tree tree) {
@@ -390,6 +434,8 @@ public final class ScenarioBinder {
 
     private static long horizonNanos(Fields fields) {
         return fields.optional(ScenarioKeys.HORIZON)
+                .map(written -> written.orElse(
+                        fields.optional(ScenarioKeys.MAX_HORIZON).orElse(AUTO_HORIZON_NANOS_MAX)))
                 .orElseGet(() -> Math.max(
                         HORIZON_NANOS_MIN,
                         fields.optional(ScenarioKeys.TIMELINE).orElse(List.of()).stream()

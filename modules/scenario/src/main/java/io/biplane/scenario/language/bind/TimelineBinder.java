@@ -60,7 +60,13 @@ final class TimelineBinder {
         checkCombination(step, verb);
         String id = step.value(StepKeys.ID);
         return new TimelineStep(
-                id, StepIds.group(id), trigger(step), verb, lasting(step), step.position());
+                id,
+                StepIds.group(id),
+                trigger(step),
+                verb,
+                lasting(step),
+                step.optional(StepKeys.MAY_NOT_FINISH).orElse(false),
+                step.position());
     }
 
     private static OptionalLong lasting(Fields step) {

@@ -20,6 +20,7 @@ import io.biplane.scenario.language.types.Quantities;
 import io.biplane.scenario.model.Fork;
 
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** Keys of a scenario file. */
@@ -32,11 +33,16 @@ public final class ScenarioKeys {
             "seed",
             Quantities.SEED,
             "Seed of all random choices; --seed and BIPLANE_SEED override it. Default: 1.");
-    public static final SchemaKey<Long> HORIZON = optional(
+    public static final SchemaKey<OptionalLong> HORIZON = optional(
             "horizon",
-            Quantities.DURATION,
+            Quantities.DURATION_OR_AUTO,
             "Virtual end of the run; by default 20s after the last step that has a time, and at "
-                    + "least 60s.");
+                    + "least 60s. With auto, 10s after every step has ended, but not before a load's"
+                    + " 'until' or the end of a quiet window.");
+    public static final SchemaKey<Long> MAX_HORIZON = optional(
+            "max_horizon",
+            Quantities.DURATION,
+            "Latest end of a run with 'horizon: auto'. Default: 2h.");
     public static final SchemaKey<Long> GRACE = defaulted(
             "grace",
             Quantities.DURATION,
@@ -193,6 +199,7 @@ public final class ScenarioKeys {
             DESCRIPTION,
             SEED,
             HORIZON,
+            MAX_HORIZON,
             GRACE,
             WARMUP,
             CLUSTERS,

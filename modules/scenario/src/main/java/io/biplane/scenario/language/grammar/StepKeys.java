@@ -51,6 +51,12 @@ public final class StepKeys {
             new Drawable<>(Quantities.DURATION),
             "Duration of a lasting fault. After it, links heal, a paused process resumes,"
                     + " and a killed node is restarted.");
+    public static final SchemaKey<Boolean> MAY_NOT_FINISH = optional(
+            "may_not_finish",
+            Names.BOOLEAN,
+            "Whether the run may end before this step does. Otherwise an unfinished drain,"
+                    + " rollout, failover, statement or other step of an operator makes the run"
+                    + " inconclusive, or fails it under 'strict'. Default: false.");
     public static final SchemaKey<String> ID = optional(
             "id",
             Names.STEP_ID,
@@ -65,8 +71,8 @@ public final class StepKeys {
     private StepKeys() {}
 
     private static SectionShape step() {
-        List<SchemaKey<?>> keys =
-                new ArrayList<>(List.of(ID, AT, EVERY, BETWEEN, WHEN, AFTER, WAIT, FOR));
+        List<SchemaKey<?>> keys = new ArrayList<>(
+                List.of(ID, AT, EVERY, BETWEEN, WHEN, AFTER, WAIT, FOR, MAY_NOT_FINISH));
         keys.addAll(VerbKeys.asKeys());
         return new SectionShape(
                         "step",

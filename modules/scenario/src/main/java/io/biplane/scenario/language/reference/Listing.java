@@ -92,6 +92,11 @@ public final class Listing {
                 Metric.RangesWithoutQuorum.WORD,
                 "the most ranges at one time of which no majority of voters is up and connected;"
                         + " sampled each second, system ranges included"));
+        rows.add(new Row(
+                Metric.RangesLost.WORD,
+                "ranges that are lost for good by the end of the scope, without those that a"
+                        + " failover or restore has replaced; a run that loses any fails unless"
+                        + " the file bounds this"));
         rows.add(
                 new Row(
                         Metric.UnderreplicatedTime.WORD,

@@ -149,7 +149,7 @@ public final class ConditionText {
         boolean isKnownOnlyAtEnd = switch (metric) {
             case Metric.OfLoad load -> load.metric() == LoadMetric.TIME_TO_RECOVER;
             case Metric.OfStream stream -> stream.metric() != StreamMetric.LAG;
-            case Metric.StepDuration _ -> true;
+            case Metric.StepDuration _, Metric.RangesLost _ -> true;
             case Metric.OfEvents _, Metric.RangesWithoutQuorum _, Metric.UnderreplicatedTime _ ->
                 false;
         };

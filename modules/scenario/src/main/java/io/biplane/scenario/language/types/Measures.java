@@ -42,7 +42,7 @@ public final class Measures {
     private static final String METRIC_PATTERN = Names.NAME + "(\\.[a-z0-9_-]+){0,2}\\.("
             + String.join("|", LOAD_METRICS.keySet()) + ")"
             + "|" + OF_STREAM + "|duration|" + Metric.RangesWithoutQuorum.WORD + "|"
-            + Metric.UnderreplicatedTime.WORD + "|" + COUNT + "|"
+            + Metric.RangesLost.WORD + "|" + Metric.UnderreplicatedTime.WORD + "|" + COUNT + "|"
             + String.join("|", COVERAGE.keySet());
 
     private static final String BOUND_PATTERN =
@@ -172,6 +172,9 @@ public final class Measures {
         if (text.equals(Metric.RangesWithoutQuorum.WORD)) {
             return new Metric.RangesWithoutQuorum();
         }
+        if (text.equals(Metric.RangesLost.WORD)) {
+            return new Metric.RangesLost();
+        }
         if (text.equals(Metric.UnderreplicatedTime.WORD)) {
             return new Metric.UnderreplicatedTime();
         }
@@ -203,7 +206,7 @@ public final class Measures {
         boolean dotted = text.contains(".");
         String last = text.substring(text.lastIndexOf('.') + 1);
         List<String> plain = new ArrayList<>(COVERAGE.keySet());
-        plain.add("duration");
+        plain.addAll(List.of("duration", Metric.RangesLost.WORD, Metric.RangesWithoutQuorum.WORD));
         String hint = dotted
                 ? Suggestion.nearest(
                                 last,

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,6 +25,16 @@ public final class Quantities {
                     DurationText.PATTERN,
                     (text, position) -> DurationText.parse(text))
             .drawnBy(Quantities::drawDuration);
+
+    /** A duration in nanoseconds; empty for {@code auto}. */
+    public static final ScalarType<OptionalLong> DURATION_OR_AUTO = ScalarType.text(
+            "horizon",
+            DURATION.describe() + ", or auto",
+            "10s",
+            "auto|" + DurationText.PATTERN,
+            (text, _) -> text.equals("auto")
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(DurationText.parse(text)));
 
     /** A duration with a sign, in nanoseconds. */
     public static final ScalarType<Long> SIGNED_DURATION = ScalarType.text(
