@@ -21,7 +21,7 @@ load:
 timeline:
   - { at: 1s, id: new, add_node: n4 }
   - { at: 2s, id: slowly, set_setting: { setting: kv.snapshot_rebalance.max_rate, value: 1 MiB } }
-  - { at: 6s, id: leave, decommission: n3 }
+  - { at: 6s, id: leave, decommission: n3, may_not_finish: true }
 
 warmup: 0s
 horizon: 20s
