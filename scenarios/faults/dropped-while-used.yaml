@@ -14,7 +14,7 @@ clusters:
 
 load:
   kv: { workload: kv, clients: 8, rate: 50/s, keys: 100 }
-  other: { virtual_cluster: second, workload: kv, clients: 8, rate: 50/s, keys: 100 }
+  other: { virtual_cluster: second, workload: kv, clients: 8, rate: 50/s, keys: 100, default_checks: false }
 
 timeline:
   - { at: 4s, id: too-early, sql: { statement: "DROP VIRTUAL CLUSTER second", expect_error: "55000" } }
