@@ -53,7 +53,11 @@ class VirtualClustersTest {
 
     /** No row is left to be checked in the end. */
     @BiplaneTest(seeds = 1)
-    @Scenario(set = "expect.always=[raft_safety, single_leaseholder, tenant_isolation]")
+    @Scenario(
+            set = {
+                "expect.always=[raft_safety, single_leaseholder, tenant_isolation]",
+                "load.kv.default_checks=false"
+            })
     void a_virtual_cluster_is_dropped_only_once_its_service_is_stopped(
             Cluster cluster, Chaos chaos, Load load, SimClock clock) {
         Sql system = cluster.virtualCluster("system").sql();
