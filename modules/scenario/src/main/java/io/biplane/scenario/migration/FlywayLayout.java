@@ -50,6 +50,20 @@ final class FlywayLayout {
                 || (!names.isEmpty() && names.stream().allMatch(name -> name.startsWith("R__")));
     }
 
+    /**
+     * Those of the files that look like undo scripts which Flyway runs all the same. It searches
+     * all subfolders, and ignores the words of a description.
+     */
+    static List<String> runs(Collection<String> undoing, Collection<String> forward) {
+        if (!fits(forward.isEmpty() ? undoing : forward)) {
+            return List.of();
+        }
+        String location = location(forward);
+        return undoing.stream()
+                .filter(path -> path.startsWith(location) && (isMigration(path) || isCallback(path)))
+                .toList();
+    }
+
     List<String> order() {
         SortedMap<String, String> baselines = unique("B", "version", FlywayLayout::version);
         SortedMap<String, String> versions = unique("V", "version", FlywayLayout::version);
@@ -68,7 +82,7 @@ final class FlywayLayout {
         order.addAll(unique("R", "description", FlywayLayout::description).values());
         order.addAll(callbacks("afterMigrateApplied"));
         order.addAll(callbacks("afterMigrate"));
-        String location = location();
+        String location = location(paths);
         paths.stream()
                 .filter(path -> !isMigration(path) && !order.contains(path))
                 .sorted(MigrationNames.ORDER)
@@ -96,7 +110,7 @@ final class FlywayLayout {
     }
 
     /** The innermost folder that has all migrations. */
-    private String location() {
+    private static String location(Collection<String> paths) {
         return paths.stream()
                 .filter(FlywayLayout::isMigration)
                 .map(MigrationNames::folder)
@@ -118,14 +132,7 @@ final class FlywayLayout {
                 .collect(Collectors.groupingBy(key, TreeMap::new, Collectors.toList()))
                 .forEach((shared, same) -> {
                     sorted.put(shared, same.getFirst());
-                    for (int i = 0; same.size() > 1 && i < same.size(); i++) {
-                        choice.reject(
-                                same.get(i),
-                                "Flyway would stop: " + same.get(i == 0 ? 1 : 0) + " has the same "
-                                        + what,
-                                "give each file its own " + what + ", or name the subfolder of one"
-                                        + " database");
-                    }
+                    choice.rejectIfSeveral(same, "Flyway", what);
                 });
         return sorted;
     }

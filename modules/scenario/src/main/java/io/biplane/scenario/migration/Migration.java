@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
  */
 public record Migration(SqlFile file, List<SqlStatement> statements, List<Note> skipped) {
     private static final Pattern NEVER = Pattern.compile("(?!)");
+    private static final String UNDO_SECTION = "skipped: an undo section";
 
     /** The directives with which goose, sql-migrate, dbmate and tern open no transaction. */
     private static final Pattern NO_TRANSACTION = Pattern.compile(
@@ -33,29 +34,35 @@ public record Migration(SqlFile file, List<SqlStatement> statements, List<Note> 
     /** @throws BadScript if the file cannot be split, or leaves its own transaction open */
     public static Migration read(SqlFile written) throws BadScript {
         // MyBatis names its history table by a variable. The blanks keep all positions.
-        SqlFile file = new SqlFile(
-                written.name(),
-                written.text().replace("${changelog}", "changelog   "),
-                written.position());
-        Optional<Markers> markers = Markers.of(file.name(), file.text());
+        String text = written.text().replace("${changelog}", "changelog   ");
+        Optional<Markers> markers = Markers.of(written.name(), text);
+        int end = markers.equals(Optional.of(Markers.TERN))
+                ? text.indexOf(Markers.TERN_MARKER)
+                : text.length();
+        SqlFile file = new SqlFile(written.name(), text.substring(0, end), written.position());
         Pattern down = markers.map(found -> found.down).orElse(NEVER);
         Matcher up = markers.map(found -> found.up).orElse(NEVER).matcher(file.text());
         boolean isPlay = markers.equals(Optional.of(Markers.PLAY));
+        boolean isLiquibase = markers.equals(Optional.of(Markers.LIQUIBASE));
         List<SqlStatement> statements = new ArrayList<>();
         List<Note> skipped = new ArrayList<>();
         int at = 0;
-        if (isPlay || markers.equals(Optional.of(Markers.NODE_PG_MIGRATE))) {
+        if (isPlay || isLiquibase || markers.equals(Optional.of(Markers.NODE_PG_MIGRATE))) {
             at = afterMarker(up, 0, file);
             if (file.text().substring(0, at).lines().anyMatch(Migration::isCode)) {
-                skipped.add(file.note(0, "skipped: the text before the up section"));
+                String first = isLiquibase ? "first changeset" : "up section";
+                skipped.add(file.note(0, "skipped: the text before the " + first));
             }
         }
         while (at < file.text().length()) {
             at = SqlScanner.readSetUp(file, at, down, statements);
-            if (at < file.text().length()) {
-                skipped.add(file.note(at, "skipped: an undo section"));
-                at = afterMarker(up, at, file);
+            if (at < end && !isLiquibase) {
+                skipped.add(file.note(at, UNDO_SECTION));
             }
+            at = afterMarker(up, at, file);
+        }
+        if (end < text.length()) {
+            skipped.add(written.note(end, UNDO_SECTION));
         }
         if (isPlay) {
             statements.replaceAll(

@@ -41,6 +41,14 @@ final class MigrationNames {
                     + "|versions/(?!_)).*(?<![._]test|\\.spec|\\.d|\\.Designer)"
                     + "\\.(java|kt|scala|groovy|go|py|rb|[cm]?[jt]s|php|cs|rs|exs|clj|sh|fizz)$");
 
+    /**
+     * Another ending for SQL, a template, or any ending that golang-migrate takes. Backups of a
+     * file, databases of SQLite and Flyway's settings for a script are not migrations.
+     */
+    private static final Pattern OTHER_SQL = Pattern.compile(
+            "(?i)\\.(\\w*sql\\w*(\\.\\w+)?|ddl|dml|cql|crdb|j2|jinja2?|(go)?tm?pl|template|erb|up\\.\\w+)$"
+                    + "(?<!\\.(bak|orig|old|disabled|conf|md|sqlite3?))");
+
     private static final List<Map.Entry<Pattern, String>> TOOLS = List.of(
             Map.entry(Pattern.compile("(^|/)(V[0-9][0-9._]*|R)__[^/]*$"), "Flyway"),
             Map.entry(Pattern.compile("\\.up\\.sql$"), "golang-migrate"),
@@ -80,6 +88,11 @@ final class MigrationNames {
 
     static boolean isCode(String path) {
         return CODE.matcher(path).find();
+    }
+
+    /** Whether it looks like a migration in SQL, but does not end in {@code .sql}. */
+    static boolean isOtherSql(String path) {
+        return !isSql(path) && isOrdered(path) && OTHER_SQL.matcher(path).find();
     }
 
     /** Whether it has a place in a series of migrations. */

@@ -70,6 +70,10 @@ class MigrationFolderTest {
             numbered files | 1_scale_down_up.sql 2_countdown.sql 3_downloads.sql  | 1_scale_down_down.sql
             plain files    | create-up.sql up_views.sql                           | create-down.sql down_views.sql
             golang-migrate | 2_a.up.sql 10_revert_a.up.sql                        | 2_a.down.sql
+            golang-migrate | a/1_a.up.sql b/1_a.up.sql seed.sql                   | schema.sql
+            golang-migrate | 2024_01_a.up.sql 2024_02_a.up.sql                    | 3_a.down.pgsql
+            numbered files | 1_a.sql schema.sql                                   | 1_a.sql.j2
+            Flyway         | migration/V1__a.sql                                  | rollback/V1__a.sql
             Diesel         | 2024-01-05_a/up.sql 2024-02-01_b/up.sql              | 2024-01-05_a/down.sql
             Flyway         | z/V1__a.sql a/V1.1__b.sql V2__revert_b.sql a/V10.sql | U2__b.sql a/notes.sql
             Flyway         | V1__a.sql R__10.sql R__2.sql R__Z.sql R__a_c.sql R__a1.sql |
@@ -103,6 +107,71 @@ class MigrationFolderTest {
     }
 
     @Test
+    void when_flywayRunsWhatLooksLikeAnUndoScript_then_itIsAppliedAndNoted() throws IOException {
+        String undoing = "V2__fix.rollback.sql rollback/V3__x.sql";
+        touch("V1__a.sql " + undoing);
+        assertThat(applied(read())).isEqualTo(words("V1__a.sql " + undoing));
+        assertThat(names(read().notes())).isEqualTo(words(undoing));
+    }
+
+    @Test
+    void when_dbmatesDumpIsBesideItsMigrations_then_itIsSkipped() throws IOException {
+        write("db/migrations/20200101_a.sql", "-- migrate:up\na");
+        touch("db/schema.sql");
+        assertThat(statements(read())).containsExactly("a");
+        assertThat(names(read().notes())).containsExactly("db/schema.sql");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "01_a.up.sql 1_2fa.up.sql, 2_c.up.sql, a",
+        "1_a.down.sql 1_b.down.sql, 1_a.up.sql, a",
+        "1_a.sql 1_b.sql, 2_c.sql, -- +goose Up",
+        "1_a.sql 1_b.sql, 2_c.sql, ---- create above / drop below ----"
+    })
+    void when_aToolRefusesTwoFilesOfOneNumber_then_bothAreProblems(
+            String same, String other, String text) throws IOException {
+        touch(same);
+        write(other, text);
+        assertThat(read().problems())
+                .map(problem -> name(problem.position()))
+                .isEqualTo(words(same));
+    }
+
+    @Test
+    void when_numberedFilesHaveOtherEndings_then_theyAreUnread() throws IOException {
+        String others = "2_b.pgsql 3_c.psql 4_d.sql.j2 5_e.DDL 6_f.up.txt V7__g.sql.gz";
+        touch(others + " 1_a.sql 1_a.sql.conf 8_h.sql.bak 9_rows.csv 9_notes.md my.psql");
+        assertThat(names(read().unread())).isEqualTo(words(others));
+        assertThat(read().notes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --changeset x:2 dbms:oracle                      | dbms
+            --changeset x:2 runAlways:true dbms:!cockroachdb | dbms
+            --changeset x:2 ignore:true                      | ignore
+            --changeset x:2 failOnError:false                | failOnError
+            --changeset x:2 endDelimiter:/                   | endDelimiter
+            --changeset x:2 context:@test                    | context
+            --precondition-sql-check expectedResult:0 a      | precondition
+            --ignoreLines:1                                  | ignoreLines
+            --property name:a value:b                        | property
+            --include file:other.sql                         | include
+            """)
+    void when_aFormattedChangelogHasARule_then_itIsUnreadAlsoAlone(String line, String rule)
+            throws IOException {
+        write("log.sql", "--liquibase formatted sql\n--changeset x:1\na;\n" + line + "\nz");
+        MigrationFolder alone =
+                new MigrationFiles().read(List.of(root.resolve("log.sql"))).getFirst();
+        assertThat(alone.migrations()).isEmpty();
+        assertThat(alone.unread()).isEqualTo(read().unread()).singleElement().satisfies(note -> {
+            assertThat(note.text()).endsWith("'" + rule + "'");
+            assertThat(note.position().line()).isEqualTo(4);
+        });
+    }
+
+    @Test
     void when_flywayWouldStopOrMissAFile_then_eachIsAProblem() throws IOException {
         String bad = "V1__a.sql x/V01__b.sql V1.0__c.sql v3__y.sql V2_x.sql 5__z.sql r__v.sql"
                 + " R__a_b.sql x/R__a_b.sql";
@@ -116,6 +185,10 @@ class MigrationFolderTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             tern               | a~---- create above / drop below ----~z                 | a       | 2
+            tern               | a; ---- create above / drop below ----~z                | a       | 1
+            tern               | a~-- b ------ create above / drop below ------ z'~z     | a       | 2
+            Liquibase formatted SQL | --liquibase formatted sql~--changeset x:1~a~--rollback z~-- changeset x:2 context:dev dbms:h2,cockroachdb~b | a b |
+            Liquibase formatted SQL | ~-- Liquibase formatted SQL~z;~--changeset x:1~-- include all rows~a | a | 1
             goose              | -- +goose Up~a;~  --+goose down~z                       | a       | 3
             node-pg-migrate    | -- Down Migration~z;~-- Up Migration~a                  | a       | 1
             node-pg-migrate    | -- Up Migration~a;~--- down migration~z                 | a       | 3
