@@ -158,7 +158,8 @@ final class Choice {
                 .filter(Markers.LIQUIBASE::equals)
                 .flatMap(_ -> LIQUIBASE_RULE.matcher(file.text()).results().findFirst());
         return rule.map(found -> file.note(
-                found.start(1), "not read: a changelog of Liquibase with '" + found.group(1) + "'"));
+                found.start(1),
+                "not read: a changelog of Liquibase with '" + found.group(1) + "'"));
     }
 
     private String layout(Collection<String> paths) {

@@ -60,7 +60,8 @@ final class FlywayLayout {
         }
         String location = location(forward);
         return undoing.stream()
-                .filter(path -> path.startsWith(location) && (isMigration(path) || isCallback(path)))
+                .filter(path ->
+                        path.startsWith(location) && (isMigration(path) || isCallback(path)))
                 .toList();
     }
 

@@ -36,13 +36,16 @@ public final class MigrationFiles {
     private long bytes;
 
     /**
-     * The SQL files, plans, changelogs and migrations of other types that are in and below a folder, as
-     * relative paths with forward slashes.
+     * The SQL files, plans, changelogs and migrations of other types that are in and below a
+     * folder, as relative paths with forward slashes.
      */
     public static List<String> in(Path folder) throws IOException {
         List<String> found = new ArrayList<>();
         for (String path : below(folder)) {
-            if (hasText(path) || MigrationNames.isCode(path) || MigrationNames.isOtherSql(path) || isChangelog(folder.resolve(path))) {
+            if (hasText(path)
+                    || MigrationNames.isCode(path)
+                    || MigrationNames.isOtherSql(path)
+                    || isChangelog(folder.resolve(path))) {
                 found.add(path);
             }
         }

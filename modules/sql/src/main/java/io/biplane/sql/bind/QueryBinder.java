@@ -329,10 +329,12 @@ final class QueryBinder {
     private static List<Scalar> groupKeys(Query.Block select, Scope scope, ExprBinder exprs) {
         List<Scalar> keys = new ArrayList<>();
         for (Expr key : select.grouping().keys()) {
-            Expr meant = key;
             if (key instanceof Expr.IntegerLiteral literal) {
-                meant = item(select, literal, "GROUP BY");
-            } else if (key instanceof Expr.ColumnName name
+                keys.add(output(select, literal, scope, exprs));
+                continue;
+            }
+            Expr meant = key;
+            if (key instanceof Expr.ColumnName name
                     && name.qualifiers().isEmpty()
                     && scope.own(name).isEmpty()) {
                 meant = aliased(select, name).orElse(key);
@@ -349,11 +351,12 @@ final class QueryBinder {
      * A column has one value per group if its table's primary key is among the {@code keys}, so it
      * becomes a key too. Source: PostgreSQL 15 manual, SELECT, "GROUP BY Clause".
      */
-    private static void addDetermined(Scalar scalar, Scope scope, List<Scalar> keys) {
+    private void addDetermined(Scalar scalar, Scope scope, List<Scalar> keys) {
         if (keys.contains(scalar)) {
             return;
         }
-        if (scalar instanceof Scalar.Column column && scope.isDetermined(column, keys)) {
+        if (scalar instanceof Scalar.Column column
+                && scope.isDetermined(column, keys, context.parameters().isOfStoredText())) {
             keys.add(column);
         }
         Scalars.children(scalar).forEach(child -> addDetermined(child, scope, keys));
@@ -377,16 +380,28 @@ final class QueryBinder {
         return found.stream().findFirst();
     }
 
-    private static Expr item(Query.Block select, Expr.IntegerLiteral literal, String clause) {
-        List<Query.Item> items = select.projection().items();
+    /** The output column with a number in GROUP BY. A star counts as all of its columns. */
+    private static Scalar output(
+            Query.Block select, Expr.IntegerLiteral literal, Scope scope, ExprBinder exprs) {
         String digits = literal.digits();
-        int number = digits.length() > 6 ? 0 : Integer.parseInt(digits);
-        if (number < 1
-                || number > items.size()
-                || !(items.get(number - 1) instanceof Query.Value value)) {
-            throw noSuchPosition(literal, clause);
+        int left = digits.length() > 6 ? 0 : Integer.parseInt(digits);
+        for (Query.Item item : select.projection().items()) {
+            switch (item) {
+                case Query.Star star -> {
+                    for (Scalar.Column column : scope.expand(star)) {
+                        if (--left == 0) {
+                            return column;
+                        }
+                    }
+                }
+                case Query.Value value -> {
+                    if (--left == 0) {
+                        return settled(exprs, value.expr(), SqlType.STRING);
+                    }
+                }
+            }
         }
-        return value.expr();
+        throw noSuchPosition(literal, "GROUP BY");
     }
 
     private static SqlException noSuchPosition(Expr.IntegerLiteral literal, String clause) {

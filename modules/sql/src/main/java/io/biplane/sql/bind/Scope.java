@@ -5,6 +5,7 @@ import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.catalog.ColumnDescriptor;
+import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
@@ -24,14 +25,16 @@ import java.util.stream.Stream;
 final class Scope {
     static final Scope EMPTY = new Scope(List.of(), Optional.empty());
 
+    /** A column of a stored table. */
+    record Origin(TableDescriptor table, int ordinal) {}
+
     /**
      * One column.
      *
      * @param path the database and schema of its table; empty if {@code table} is an alias
      * @param isHidden not part of {@code *}
      * @param isMerged replaced by USING, so that only its qualified name finds it
-     * @param key the distances from this column to those of its table's primary key; empty if it is
-     *     not a column of a stored table
+     * @param origin empty if it is not a column of a stored table
      */
     record Entry(
             List<String> path,
@@ -40,17 +43,17 @@ final class Scope {
             SqlType type,
             boolean isHidden,
             boolean isMerged,
-            List<Integer> key) {
+            Optional<Origin> origin) {
         Entry(List<String> path, String table, String name, SqlType type, boolean isHidden) {
-            this(path, table, name, type, isHidden, false, List.of());
+            this(path, table, name, type, isHidden, false, Optional.empty());
         }
 
         Entry named(String newName) {
-            return new Entry(path, table, newName, type, isHidden, isMerged, key);
+            return new Entry(path, table, newName, type, isHidden, isMerged, origin);
         }
 
         Entry merged() {
-            return new Entry(path, table, name, type, isHidden, true, key);
+            return new Entry(path, table, name, type, isHidden, true, origin);
         }
 
         /** Whether no qualifiers can distinguish its table from that of {@code other}. */
@@ -95,9 +98,7 @@ final class Scope {
     private static Scope of(
             TableDescriptor table, List<String> path, String alias, boolean seesAll) {
         List<Entry> entries = new ArrayList<>(table.columns().size());
-        List<Integer> key = table.isSystem() || table.info().type() != ObjectType.TABLE
-                ? List.of()
-                : table.declaredKey();
+        boolean isStored = !table.isSystem() && table.info().type() == ObjectType.TABLE;
         for (ColumnDescriptor column : table.columns()) {
             int place = entries.size();
             boolean isSeen = seesAll || column.isNamed();
@@ -108,7 +109,7 @@ final class Scope {
                     column.type().base(),
                     column.isHidden() || !isSeen,
                     false,
-                    key.stream().map(ordinal -> ordinal - place).toList()));
+                    isStored ? Optional.of(new Origin(table, place)) : Optional.empty()));
         }
         return new Scope(entries, Optional.empty());
     }
@@ -183,12 +184,29 @@ final class Scope {
         return starred.stream().map(place -> entries.get(place).name()).toList();
     }
 
-    /** Whether {@code keys} contain the primary key of the table that {@code column} is from. */
-    boolean isDetermined(Scalar.Column column, List<Scalar> keys) {
-        List<Integer> key = entries.get(column.index()).key();
-        return !key.isEmpty()
-                && key.stream()
-                        .allMatch(distance -> keys.contains(column(column.index() + distance)));
+    /**
+     * Whether {@code keys} contain the primary key of the table that {@code column} is from.
+     *
+     * @param isInView whether a unique index without NULLs counts too, since ALTER PRIMARY KEY
+     *     turns the key that a view groups by into one
+     */
+    boolean isDetermined(Scalar.Column column, List<Scalar> keys, boolean isInView) {
+        Optional<Origin> origin = entries.get(column.index()).origin();
+        if (origin.isEmpty()) {
+            return false;
+        }
+        TableDescriptor table = origin.get().table();
+        int first = column.index() - origin.get().ordinal();
+        Stream<List<Integer>> unique = table.indexes().stream()
+                .filter(index -> isInView
+                        && index.isUnique()
+                        && index.isReadable()
+                        && index.predicateSql().isEmpty())
+                .map(IndexDescriptor::declaredOrdinals)
+                .filter(key -> key.stream().noneMatch(at -> table.column(at).isNullable()));
+        return Stream.concat(Stream.of(table.declaredKey()), unique)
+                .anyMatch(key -> !key.isEmpty()
+                        && key.stream().allMatch(at -> keys.contains(column(first + at))));
     }
 
     int width() {

@@ -7,6 +7,7 @@ import io.biplane.sql.scalar.EvalContext;
 import io.biplane.sql.scalar.Evaluator;
 import io.biplane.sql.scalar.Steps;
 
+import java.time.ZoneId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -79,7 +80,9 @@ final class ProjectSetOperator implements Operator {
     }
 
     private Call call(Object[] row) {
-        return new Call(row, plan.function().rows(PlanOperators.evaluate(arguments, row, context)));
+        ZoneId zone = context.session().style().settings().zone();
+        Object[] values = PlanOperators.evaluate(arguments, row, context);
+        return new Call(row, plan.function().rows(values, zone));
     }
 
     private Object[] wide(Call call) {

@@ -3,6 +3,7 @@ package io.biplane.sql.parse;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.error.Unsupported;
 
 import org.antlr.v4.runtime.Token;
 
@@ -74,6 +75,10 @@ final class LiteralBuilder {
     }
 
     private static Expr bytes(String text, int position) {
+        // With a capital letter it is a bit array. Source: CockroachDB "SQL Constants".
+        if (text.charAt(0) == 'B') {
+            throw Unsupported.TYPE.at(position, "bit").toException();
+        }
         StringBuilder digits = new StringBuilder();
         for (byte b : Names.unescape(text.substring(2, text.length() - 1), position)) {
             digits.append(Character.forDigit((b >> 4) & 15, 16));

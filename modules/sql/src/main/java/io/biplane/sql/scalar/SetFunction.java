@@ -12,6 +12,7 @@ import io.biplane.sql.types.json.JsonOperators;
 import io.biplane.sql.types.registry.Types;
 import io.biplane.sql.types.time.Interval;
 
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -37,10 +39,10 @@ public record SetFunction(
         List<SqlType> columns,
         List<String> names,
         Body body) {
-    /** The rows of one call. */
+    /** The rows of one call in a session with that time zone. */
     @FunctionalInterface
     public interface Body {
-        Iterator<Object[]> rows(Object[] arguments);
+        Iterator<Object[]> rows(Object[] arguments, ZoneId zone);
     }
 
     public static final String UNNEST = "unnest";
@@ -60,8 +62,8 @@ public record SetFunction(
         BY_NAME.put(
                 series,
                 List.of(
-                        new SetFunction(series, two, one, a -> series(a[0], a[1], 1L)),
-                        new SetFunction(series, three, one, a -> series(a[0], a[1], a[2])),
+                        new SetFunction(series, two, one, (a, _) -> series(a[0], a[1], 1L)),
+                        new SetFunction(series, three, one, (a, _) -> series(a[0], a[1], a[2])),
                         timeSeries(SqlType.TIMESTAMP),
                         timeSeries(SqlType.TIMESTAMPTZ)));
         for (String type : List.of("json", "jsonb")) {
@@ -76,7 +78,7 @@ public record SetFunction(
                             keys,
                             List.of(JsonFunctions.JSONB),
                             List.of(SqlType.STRING),
-                            a -> JsonOperators.membersOf(a[0], false)
+                            (a, _) -> JsonOperators.membersOf(a[0], false)
                                     .map(member -> new Object[] {member[0]})
                                     .iterator())));
         }
@@ -102,7 +104,7 @@ public record SetFunction(
                         List.of(SqlType.of(Types.arrayOf(Kind.STRING).orElseThrow())),
                         List.of(SqlType.STRING, SqlType.STRING),
                         List.of("option_name", "option_value"),
-                        a -> options(((SqlArray) a[0]).elements()))));
+                        (a, _) -> options(((SqlArray) a[0]).elements()))));
     }
 
     private static void empty(
@@ -110,7 +112,7 @@ public record SetFunction(
         BY_NAME.put(
                 name,
                 List.of(new SetFunction(
-                        name, parameters, columns, names, a -> Collections.emptyIterator())));
+                        name, parameters, columns, names, (a, _) -> Collections.emptyIterator())));
     }
 
     /** Name and value, which may be missing. Source: PostgreSQL {@code untransformRelOptions}. */
@@ -129,7 +131,7 @@ public record SetFunction(
                 List.of(),
                 List.of(SqlType.STRING, flag, SqlType.BOOL, SqlType.STRING, SqlType.STRING),
                 List.of("word", "catcode", "barelabel", "catdesc", "baredesc"),
-                arguments -> PostgresKeywords.all().stream()
+                (arguments, _) -> PostgresKeywords.all().stream()
                         .map(word -> new Object[] {
                             word.word(),
                             word.category(),
@@ -171,7 +173,7 @@ public record SetFunction(
                 SUBSCRIPTS,
                 types.stream().map(SqlType::base).toList(),
                 List.of(SqlType.INT8),
-                a -> {
+                (a, _) -> {
                     long last = first
                             - 1
                             + (a.length > 1 && (Long) a[1] != 1
@@ -191,7 +193,7 @@ public record SetFunction(
                         List.of(JsonFunctions.JSONB),
                         List.of(type),
                         List.of("value"),
-                        a -> JsonOperators.elementsOf(a[0], type.equals(SqlType.STRING))
+                        (a, _) -> JsonOperators.elementsOf(a[0], type.equals(SqlType.STRING))
                                 .map(element -> new Object[] {element})
                                 .iterator())));
     }
@@ -204,17 +206,24 @@ public record SetFunction(
                         List.of(JsonFunctions.JSONB),
                         List.of(SqlType.STRING, type),
                         List.of("key", "value"),
-                        a -> JsonOperators.membersOf(a[0], type.equals(SqlType.STRING))
+                        (a, _) -> JsonOperators.membersOf(a[0], type.equals(SqlType.STRING))
                                 .iterator())));
     }
 
-    /** Each step is added to the value before it. Days and months are those of UTC. */
+    /** Each step is added to the value before it, as by the operator {@code +}. */
     private static SetFunction timeSeries(SqlType type) {
         Kind interval = Types.named("interval").orElseThrow();
         OperatorSignature.Body plus =
-                Types.infix("+", Kind.TIMESTAMP, interval).orElseThrow().body();
+                Types.infix("+", type.kind(), interval).orElseThrow().body();
         return new SetFunction(
-                "generate_series", List.of(type, type, SqlType.of(interval)), List.of(type), a -> {
+                "generate_series",
+                List.of(type, type, SqlType.of(interval)),
+                List.of(type),
+                (a, zone) -> {
+                    UnaryOperator<Object> step =
+                            time -> plus instanceof OperatorSignature.Zoned zoned
+                                    ? zoned.apply(time, a[2], zone)
+                                    : plus.apply(time, a[2]);
                     int direction = ((Interval) a[2]).compareTo(new Interval(0, 0, 0));
                     if (direction == 0) {
                         throw zeroStep();
@@ -224,7 +233,7 @@ public record SetFunction(
                                     time -> direction > 0
                                             ? (Long) time <= (Long) a[1]
                                             : (Long) time >= (Long) a[1],
-                                    time -> advanced(time, plus.apply(time, a[2]), direction))
+                                    time -> advanced(time, step.apply(time), direction))
                             .map(time -> new Object[] {time})
                             .iterator();
                 });
@@ -254,7 +263,7 @@ public record SetFunction(
                         EXPAND,
                         List.of(array.base()),
                         List.of(SqlType.of(Types.named("record").orElseThrow())),
-                        arguments -> numbered(((SqlArray) arguments[0]).elements())));
+                        (arguments, _) -> numbered(((SqlArray) arguments[0]).elements())));
     }
 
     private static Iterator<Object[]> numbered(List<Object> elements) {
@@ -282,7 +291,7 @@ public record SetFunction(
                 arrays.stream().map(SqlType::base).toList(),
                 columns,
                 arrays.size() == 1 ? List.of() : Collections.nCopies(arrays.size(), UNNEST),
-                SetFunction::zipped));
+                (a, _) -> zipped(a)));
     }
 
     /** Short arrays are padded with NULLs, and a NULL array counts as empty. */
@@ -298,12 +307,12 @@ public record SetFunction(
     }
 
     /** The rows of one call. A NULL argument gives none, except to {@code unnest}. */
-    public Iterator<Object[]> rows(Object[] arguments) {
+    public Iterator<Object[]> rows(Object[] arguments, ZoneId zone) {
         return !name.equals(UNNEST)
                         && !(body instanceof ZippedSets)
                         && Arrays.asList(arguments).contains(Null.NULL)
                 ? Collections.emptyIterator()
-                : body.rows(arguments);
+                : body.rows(arguments, zone);
     }
 
     private SetFunction(String name, List<SqlType> parameters, List<SqlType> columns, Body body) {

@@ -4,6 +4,7 @@ import io.biplane.sql.types.Null;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -34,12 +35,12 @@ public record ZippedSets(List<SetFunction> parts) implements SetFunction.Body {
     }
 
     @Override
-    public Iterator<Object[]> rows(Object[] arguments) {
+    public Iterator<Object[]> rows(Object[] arguments, ZoneId zone) {
         List<Iterator<Object[]>> calls = new ArrayList<>();
         int next = 0;
         for (SetFunction part : parts) {
             int end = next + part.parameters().size();
-            calls.add(part.rows(Arrays.copyOfRange(arguments, next, end)));
+            calls.add(part.rows(Arrays.copyOfRange(arguments, next, end), zone));
             next = end;
         }
         return new Iterator<>() {

@@ -16,6 +16,7 @@ import io.biplane.sql.types.Datums;
 import io.biplane.sql.types.Null;
 import io.biplane.sql.types.SqlType;
 
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -154,7 +155,7 @@ final class NaiveEvaluator {
             long count = 0;
             Iterator<Object[]> rows = Arrays.asList(arguments).contains(Null.NULL)
                     ? Collections.emptyIterator()
-                    : set.call().function().body().rows(arguments);
+                    : set.call().function().body().rows(arguments, ZoneOffset.UTC);
             while (rows.hasNext()) {
                 Object[] both =
                         both(row, rows.next(), set.call().function().columns().size());
