@@ -88,6 +88,23 @@ class AuditTest {
     }
 
     @Test
+    void when_aBoundForbidsTheLoss_then_itIsNamedWithTheBytesOfItsTablesAlone() throws Exception {
+        VariantResult result = run(ONE_NODE + """
+                setup: [s.sql]
+                files:
+                  s.sql: |
+                    CREATE DATABASE a; CREATE TABLE a.t (k INT PRIMARY KEY); INSERT INTO a.t VALUES (1);
+                    CREATE DATABASE b; CREATE TABLE b.t (k INT PRIMARY KEY);
+                timeline: [{ at: 1s, wipe: n1 }]
+                horizon: 2s
+                expect: { overall: { ranges_lost: 0 } }
+                """);
+        assertThat(unmet(result).getFirst())
+                .containsPattern(
+                        "no_lost_ranges: \\d+ ranges with \\d\\d? B of main.a.t, main.b.t are");
+    }
+
+    @Test
     void when_aLossIsExpectedAsWritten_then_aSwarmAllowsIt() throws Exception {
         ScenarioFile file = file(ONE_NODE + """
                 timeline: [{ at: 1s, wipe: n1 }]

@@ -10,6 +10,8 @@ import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.catalog.CatalogKeys;
+import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.types.KeyEncoding;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
@@ -44,7 +46,10 @@ public final class Inventory {
     /** @param name in full, such as {@code east.main.orders} */
     record Table(String name, Span span) {}
 
-    /** @param bytes of keys and values; empty if no replica was readable when it was asked */
+    /**
+     * @param bytes of the keys and values of its tables, or of all if it has no table; empty if no
+     *     replica was readable when it was asked
+     */
     record Content(String name, Optional<Long> bytes) {}
 
     public Inventory(Scenario scenario, SimClusters clusters) {
@@ -90,11 +95,7 @@ public final class Inventory {
         stores.tenants().forEach(tenant -> {
             Key prefix = TenantKeys.prefix(tenant.id());
             String name = cluster.fullName(tenant.name());
-            List<Table> tables = stores.catalogOf(tenant.id()).tables().stream()
-                    .filter(table -> table.info().type() == ObjectType.TABLE)
-                    .map(table -> new Table(
-                            name + "." + table.name(), KeyEncoding.tableSpan(prefix, table.id())))
-                    .toList();
+            List<Table> tables = tablesOf(name, prefix, stores.catalogOf(tenant.id()));
             if (stores.isReadable(CatalogKeys.descriptors(prefix))
                     || !known.containsKey(tenant.id())) {
                 known.put(tenant.id(), new Tenant(name, tables));
@@ -103,13 +104,38 @@ public final class Inventory {
         return known;
     }
 
+    /** Tables of the same name are named with their databases. */
+    private static List<Table> tablesOf(String tenant, Key prefix, CatalogSnapshot catalog) {
+        List<TableDescriptor> tables = catalog.tables().stream()
+                .filter(table -> table.info().type() == ObjectType.TABLE)
+                .toList();
+        Map<String, Integer> counts = new TreeMap<>();
+        tables.forEach(table -> counts.merge(table.name(), 1, Integer::sum));
+        return tables.stream()
+                .map(table -> new Table(
+                        tenant + "."
+                                + (counts.getOrDefault(table.name(), 1) > 1
+                                        ? catalog.qualifiedName(table).database() + "."
+                                        : "")
+                                + table.name(),
+                        KeyEncoding.tableSpan(prefix, table.id())))
+                .toList();
+    }
+
     /** A range's name and size: as they are now, or else as they were last readable. */
     Content read(SimCluster cluster, RangeDescriptor range, UnaryOperator<String> names) {
         String id = cluster.fullName(range.id().toString());
+        List<Span> tables = tenants.getOrDefault(cluster.name(), new TreeMap<>()).values().stream()
+                .flatMap(tenant -> tenant.tables().stream())
+                .map(Table::span)
+                .filter(range.span()::overlaps)
+                .toList();
         Optional<Long> bytes = cluster.invariants()
                 .contents()
                 .versions(range, range.span())
                 .map(versions -> versions.stream()
+                        .filter(version -> tables.isEmpty()
+                                || tables.stream().anyMatch(span -> span.contains(version.key())))
                         .mapToLong(version -> (long) version.key().length() + version.valueBytes())
                         .sum());
         return contents.merge(

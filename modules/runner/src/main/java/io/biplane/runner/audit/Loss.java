@@ -98,10 +98,11 @@ public final class Loss {
         return ranges.stream().filter(range -> range.atNanos() < untilNanos).count();
     }
 
-    /** A broken check, unless nothing is lost, or a bound of the file has counted all that is. */
+    /** A broken check, unless nothing is lost, or a bound of the file allows all that is. */
     public Optional<CheckResult> check(List<ThresholdResult> thresholds) {
         boolean isBounded = thresholds.stream()
                 .anyMatch(bound -> bound.threshold().metric() instanceof Metric.RangesLost
+                        && bound.outcome() != Outcome.BROKEN
                         && bound.value().orElse(0) >= ranges.size());
         return remark().filter(_ -> !isBounded)
                 .map(text -> new CheckResult(
@@ -120,12 +121,17 @@ public final class Loss {
         if (ranges.isEmpty()) {
             return Optional.empty();
         }
-        List<Long> sizes = ranges.stream()
+        // The sentence gives the size as that of the tables.
+        List<Range> sized = ranges.stream()
+                .filter(range ->
+                        !range.tables().isEmpty() || ranges.getFirst().tables().isEmpty())
+                .toList();
+        List<Long> sizes = sized.stream()
                 .flatMap(range -> range.content().bytes().stream())
                 .toList();
         String size = sizes.isEmpty()
                 ? "the data"
-                : (sizes.size() < ranges.size() ? "at least " : "")
+                : (sizes.size() < sized.size() ? "at least " : "")
                         + Sizes.print(sizes.stream().mapToLong(Long::longValue).sum());
         boolean isOne = ranges.size() == 1;
         return Optional.of(ranges.size() + (isOne ? " range" : " ranges") + " with " + size + " of "
