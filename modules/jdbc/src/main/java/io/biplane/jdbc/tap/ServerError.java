@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /** An ErrorResponse, before redaction. Source: PostgreSQL 15 manual §55.8. */
 record ServerError(String code, String message, String detail, String hint) {
-    static final String SYNTAX_ERROR = "42601";
+    private static final String SYNTAX_ERROR = "42601";
 
     static ServerError of(MessageBody body) {
         Map<Character, String> fields = new TreeMap<>();
@@ -31,6 +31,13 @@ record ServerError(String code, String message, String detail, String hint) {
      */
     boolean isRefusal() {
         return !code.matches("08...|40...|57...|25P02|55P03");
+    }
+
+    /**
+     * Whether it quotes no more than the token at which parsing stopped, masked if it is a value.
+     */
+    boolean isAboutOneToken() {
+        return code.equals(SYNTAX_ERROR) && message.startsWith("syntax error at ");
     }
 
     /** Whether the server does not know the syntax, a name or a feature, whatever the data. */

@@ -171,10 +171,9 @@ final class StatementText {
                         + (error.hint().isEmpty() ? "" : "\nHINT: " + error.hint())));
     }
 
-    /** The message is left out if it could quote a secret. A syntax error masks literals itself. */
+    /** The message is left out if it could quote a secret. */
     private String error(ServerError error, String message) {
-        boolean isHidden =
-                Secrets.isSensitive(sql) && !error.code().equals(ServerError.SYNTAX_ERROR);
+        boolean isHidden = Secrets.isSensitive(sql) && !error.isAboutOneToken();
         return "ERROR " + error.code() + (isHidden ? "" : " " + message);
     }
 

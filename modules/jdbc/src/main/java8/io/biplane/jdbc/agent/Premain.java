@@ -8,15 +8,15 @@ public final class Premain {
 
     private Premain() {}
 
-    /** Called by the JVM. */
+    /** Called by the JVM. On an older one, the tests that do not use Biplane still run. */
     public static void premain(String options, Instrumentation instrumentation) {
         String version = System.getProperty("java.specification.version");
         if (Double.parseDouble(version) < JAVA_MIN) {
             System.err.println("Biplane needs Java " + JAVA_MIN + " or newer, but the tests run on"
                     + " Java " + version + " (" + System.getProperty("java.home") + "). Set"
                     + " JAVA_HOME, or the toolchain of the build, to a newer JDK.");
-            System.exit(1);
+        } else {
+            Agent.premain(options, instrumentation);
         }
-        Agent.premain(options, instrumentation);
     }
 }
