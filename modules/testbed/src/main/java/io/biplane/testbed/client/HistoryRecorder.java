@@ -17,10 +17,10 @@ import java.util.stream.Stream;
 /** Writes what clients do into the run's history and their load's samples. */
 final class HistoryRecorder implements OperationRecorder {
     /**
-     * The SQLSTATE classes of connections, resources, operators and the system. Source: PostgreSQL
-     * appendix A.
+     * The SQLSTATE classes of connections, resources, operators and the system, without a limit
+     * that the statement itself exceeds. Source: PostgreSQL appendix A.
      */
-    private static final Pattern CANNOT_SERVE = Pattern.compile("08|53|57|58|XX");
+    private static final Pattern CANNOT_SERVE = Pattern.compile("08|53(?!400)|57|58|XX");
 
     private final History history;
     private final Map<String, Load> loads;
