@@ -221,7 +221,8 @@ public final class Cases {
         }
 
         @BiplaneTest(seeds = 1)
-        void vacuous(@Autowired JdbcTemplate jdbc, Chaos chaos) {
+        void vacuous(@Autowired JdbcTemplate jdbc, Chaos chaos, SimClock clock) {
+            clock.run("200ms");
             chaos.loseCommitReply();
             jdbc.update("INSERT INTO books VALUES ('Emma')");
             assertThatThrownBy(() -> jdbc.execute("SELECT isbn FROM books")).isNotNull();

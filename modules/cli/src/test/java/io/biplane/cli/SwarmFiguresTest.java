@@ -37,7 +37,8 @@ class SwarmFiguresTest {
     @Test
     @Tag("slow")
     void an_outage_by_a_restart_is_none_before_the_first_fault() throws Exception {
-        assertThat(summary("{ at: 1s, restart: n1 }")).contains("during restart");
+        assertThat(summary("{ at: 1s, restart: n1, may_not_finish: true }"))
+                .contains("during restart");
     }
 
     /** No power is lost, so nothing tears. */
@@ -52,7 +53,7 @@ class SwarmFiguresTest {
 
     @Test
     void a_kill_lasts_until_a_step_starts_its_node() throws Exception {
-        assertThat(summary("{ at: 1s, kill: n1 }, { at: 3s, restart: n1 }"))
+        assertThat(summary("{ at: 1s, kill: n1 }, { at: 3s, restart: n1, may_not_finish: true }"))
                 .contains("during kill");
     }
 

@@ -352,8 +352,8 @@ class BadTestsTest {
     /** Once 9,999,999,999 seeds were 1,410,065,407, and more than the memory holds. */
     @ParameterizedTest
     @CsvSource({
-        "biplane.seeds, many, from 1 to 1000000",
-        "biplane.seeds, 9999999999, from 1 to 1000000",
+        "biplane.seeds, many, 'from 1 to 1000000, or a range of at most so many seeds, such as 101..200'",
+        "biplane.seeds, 9999999999, 'from 1 to 1000000, or a range of at most so many seeds, such as 101..200'",
         "biplane.seed, -1, from 0 on",
         "biplane.jobs, 0, from 1 to 1000"
     })

@@ -89,7 +89,8 @@ class InstancesTest {
                 .singleElement()
                 .asString()
                 .contains("[delivered]", "the failure repeated exactly")
-                .containsPattern("Faults\n  random-\\d+ at \\S+: " + fault + "\n(      .*\n)+\n")
+                .containsPattern("Faults\n  random-\\d+ at \\S+: " + fault
+                        + "\n((    then on|      ).*\n)+\n")
                 .containsPattern("connection \\d+ from [ab] to n1");
         assertThat(Files.readString(found.attached().getFirst().resolve("report.html")))
                 .containsPattern(fault);

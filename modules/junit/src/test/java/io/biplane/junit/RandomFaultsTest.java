@@ -34,7 +34,7 @@ class RandomFaultsTest {
                 .asString()
                 .contains("[orders]", "the failure repeated exactly")
                 .containsPattern(
-                        "Faults\n  random-\\d+ at \\S+: lose_commit_reply on .*\n(      .*\n)+\n");
+                        "Faults\n  random-\\d+ at \\S+: lose_commit_reply on .*\n((    then on|      ).*\n)+\n");
     }
 
     @Test

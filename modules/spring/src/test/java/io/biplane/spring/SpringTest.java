@@ -112,11 +112,12 @@ class SpringTest {
                         "vacuous",
                         "@Transactional rolls back",
                         "SELECT isbn",
+                        "Last statements (2 of ",
                         "report.html",
                         "syntax error at or near \"FROM\" (character 35)")
                 // Liquibase probes for its tables, and the pool's other connections only set
                 // variables.
-                .hasMessageNotContainingAny("hunter2", "ERROR 42P01", "connection 2");
+                .hasMessageNotContainingAny("hunter2", "ERROR 42P01", "connection 3");
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.biplane.base.random.SimRandom;
 import io.biplane.scenario.expect.Bound;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.language.grammar.BuggifyPoints;
+import io.biplane.scenario.language.grammar.Cell;
 import io.biplane.scenario.language.grammar.ClusterKeys;
 import io.biplane.scenario.language.grammar.ExpectShape;
 import io.biplane.scenario.language.grammar.LoadKeys;
@@ -206,6 +207,9 @@ final class ScenarioDraw {
     private Tree value(Shape<?> shape) {
         if (shape instanceof ScalarType<?> type) {
             return scalar(words.draw(type));
+        }
+        if (shape instanceof Cell) {
+            return value(Names.TEXT);
         }
         if (shape instanceof Drawable<?> drawable) {
             return drawable(drawable.type());

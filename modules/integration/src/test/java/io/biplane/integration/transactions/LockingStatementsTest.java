@@ -183,7 +183,7 @@ class LockingStatementsTest {
 
     @Test
     void a_statement_of_its_own_releases_its_locks_when_it_fails_or_is_cancelled() {
-        assertThat(a.result("UPDATE t SET v = 1 / (v - 20)")).startsWith("22012");
+        assertThat(a.result("UPDATE t SET v = 1 // (v - 20)")).startsWith("22012");
         assertUnlocked();
         b.run("BEGIN", "SELECT * FROM t WHERE k = 2 FOR UPDATE");
         Supplier<String> waiting = a.start("UPDATE t SET v = 0");

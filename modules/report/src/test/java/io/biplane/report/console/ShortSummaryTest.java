@@ -118,8 +118,9 @@ class ShortSummaryTest {
                 """;
 
         assertThat(Headline.of(run(restart.formatted("", "8s")))).startsWith("Restarted n1 in ");
-        assertThat(Headline.of(run(restart.formatted(noQuorum, "65s"))))
-                .matches("\\d+ ranges with .* are lost for good: .*\\. Ran \"restart n1\" in .*");
+        String expectsLoss = "expect: { overall: { ranges_lost: at least 1 } }";
+        assertThat(Headline.of(run(restart.formatted(noQuorum, "65s") + expectsLoss)))
+                .startsWith("Ran \"restart n1\" in ");
         assertThat(Headline.of(run(refused))).matches("Ran \"restart n1.*, refused\" in .*");
     }
 

@@ -139,7 +139,10 @@ class FailedRunPageTest {
 
     @Test
     void the_command_that_explains_the_failure_says_where_to_run_it() {
-        assertThat(report).contains("when the first expectation failed (run it in ");
+        assertThat(report)
+                .containsSubsequence(
+                        "Run these commands in this page's folder",
+                        "when the first expectation failed: <code>biplane explain . ");
     }
 
     @Test
