@@ -39,7 +39,7 @@ expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv), span_counts(kv)]
   sometimes: [lease_transferred, session_moved, drained]
   during drain: { kv.errors: 0, kv.p99: < 400ms, duration: < 5s }
-  within 2s of drain: { kv.span.p90: < 3x before }
+  within 2s of drain: { kv.p99: < 1.5x before, kv.span.p90: < 3x before }
   overall: { kv.errors: 0, kv.max: < 1s, kv.unavailable: < 500ms }
   as_written:
     during drain with virtualized=true: { kv.span.p90: "> 4x before", flow_refused: at least 5 }

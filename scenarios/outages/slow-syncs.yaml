@@ -39,4 +39,4 @@ expect:
   as_written:
     during slow with sync=100ms: { lease_acquired: 0, kv.write.p50: "> 10x before" }
     during slow with sync=800ms: { lease_acquired: 0 }
-    during slow with sync=3s: { kv.unavailable: "> 1s" }
+    during slow with sync=3s: { kv.write.unavailable: "> 2s", kv.unavailable: "> 900ms" }

@@ -12,7 +12,11 @@ network:
     us-east1: { us-west1: 32ms ± 1ms, europe-west1: 45ms ± 1ms }
     us-west1: { europe-west1: 70ms ± 1ms }
 
-clocks: { offset: 150ms }
+clocks: { offset: 25ms }
+
+# The readers lag the writer, which is where a read could miss a write. A reader whose clock is far ahead would ask the leaseholder.
+timeline:
+  - { at: 0s, clock_jump: { node: region(us-east1), by: 250ms } }
 
 setup: [schema.sql]
 

@@ -21,7 +21,7 @@ timeline:
   - { at: 500ms, id: behind, clock_jump: { node: [n2, n5], by: -200ms } }
 
 warmup: 0s
-horizon: 6s
+horizon: 10s
 
 expect:
   always: [serializable(lists), linearizable(lists), bank_total(bank), no_lost_writes(bank)]

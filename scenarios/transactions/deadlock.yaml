@@ -15,6 +15,9 @@ clusters:
     virtual_clusters:
       main: { ranges: 3 }
 
+# Slow links, so that each statement has its first lock before another one asks for it.
+network: { within_zone: 5ms, between_zones: 5ms }
+
 # The load only supplies the table: accounts 0, 1 and 2, one per range.
 load:
   bank: { workload: bank, clients: 1, rate: 5/s, accounts: 3, until: 500ms }
