@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Which page a request gets. Source: docs/reference/virtual-clusters.md §8: {@code ?cluster=}, then
- * the header, then the cookie, then the default target; for one that is not served the default
- * target or the system's, unless the request says {@code nofallback=true}.
+ * Which page a request gets. Source: docs/reference/cockroachdb-virtual-clusters.md §8:
+ * {@code ?cluster=}, then the header, then the cookie, then the default target; for one that is not
+ * served the default target or the system's, unless the request says {@code nofallback=true}.
  */
 sealed interface Choice {
     /** Names the virtual cluster in a request of a program. */

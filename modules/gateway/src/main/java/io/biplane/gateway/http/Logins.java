@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * served, and one cookie stands for all that know it. A login lasts as long as its user and the
  * password do, and no host-based rule rejects the user. Any thread.
  *
- * <p>Source: docs/reference/virtual-clusters.md §8.
+ * <p>Source: docs/reference/cockroachdb-virtual-clusters.md §8.
  */
 final class Logins {
     /** Logins that are kept; the oldest goes. Our choice: more than there are people at a demo. */

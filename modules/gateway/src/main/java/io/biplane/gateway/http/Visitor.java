@@ -3,9 +3,9 @@ package io.biplane.gateway.http;
 import java.util.List;
 
 /**
- * Somebody who has logged in. Source: docs/reference/virtual-clusters.md §8: an administrator of
- * the system virtual cluster sees and changes everything; other users pick among the virtual
- * clusters that know them, and {@link Page} says what they see there.
+ * Somebody who has logged in. Source: docs/reference/cockroachdb-virtual-clusters.md §8: an
+ * administrator of the system virtual cluster sees and changes everything; other users pick among
+ * the virtual clusters that know them, and {@link Page} says what they see there.
  *
  * @param isOperator whether the user is an administrator of the system virtual cluster
  * @param virtualClusters those that the user may pick

@@ -15,6 +15,6 @@
  *
  * <p>Thread and time: threads of its own for requests, real time.
  *
- * <p>Sources: docs/reference/virtual-clusters.md §8.
+ * <p>Sources: docs/reference/cockroachdb-virtual-clusters.md §8.
  */
 package io.biplane.gateway.http;

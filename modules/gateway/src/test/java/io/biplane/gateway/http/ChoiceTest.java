@@ -24,8 +24,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Whose page a request gets: docs/reference/virtual-clusters.md §8, a row a rule. One user of each
- * kind; the password is the same everywhere, the virtual clusters that know it are not.
+ * Whose page a request gets: docs/reference/cockroachdb-virtual-clusters.md §8, a row a rule. One
+ * user of each kind; the password is the same everywhere, the virtual clusters that know it are
+ * not.
  */
 class ChoiceTest {
     private static final String PASSWORD = "secret";

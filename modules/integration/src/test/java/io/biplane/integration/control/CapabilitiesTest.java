@@ -112,7 +112,7 @@ class CapabilitiesTest {
         assertThat(test.rows("twin", "SHOW TABLES")).isEmpty();
     }
 
-    /** Source: docs/reference/virtual-clusters.md §7, §9 and §10. */
+    /** Source: docs/reference/cockroachdb-virtual-clusters.md §7, §9 and §10. */
     @Test
     void when_aStatementOnVirtualClustersIsWrong_then_itIsRefusedAndChangesNothing() {
         up(TestCluster.V25_4, TenantPolicy.DEFAULT);

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Virtual clusters and settings as the operator and tenants see them. Texts:
- * docs/reference/virtual-clusters.md.
+ * docs/reference/cockroachdb-virtual-clusters.md.
  */
 class ControlPlaneTest {
     @Test

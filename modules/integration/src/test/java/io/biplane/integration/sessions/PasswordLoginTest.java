@@ -133,7 +133,7 @@ class PasswordLoginTest {
         assertThat(logIn("main", "eve", "analytical")).isEqualTo(refused + "\"eve\"");
     }
 
-    /** Source: docs/reference/virtual-clusters.md §8. */
+    /** Source: docs/reference/cockroachdb-virtual-clusters.md §8. */
     @Test
     void a_user_of_one_virtual_cluster_is_none_of_another() throws GeneralSecurityException {
         assertThat(logIn("system", "ada", "analytical"))

@@ -4,8 +4,8 @@ import java.util.Optional;
 
 /**
  * Requests to the control plane, with the capability that lets a virtual cluster make them; none
- * means never. Source: docs/reference/virtual-clusters.md §7, table and error texts; CockroachDB
- * {@code reqMethodToCap}.
+ * means never. Source: docs/reference/cockroachdb-virtual-clusters.md §7, table and error texts;
+ * CockroachDB {@code reqMethodToCap}.
  */
 public enum AdminOperation {
     ADMIN_SPLIT("AdminSplit", Capability.CAN_ADMIN_SPLIT),

@@ -14,6 +14,6 @@
  *
  * <p>Thread and time: values; no time of their own.
  *
- * <p>Source: docs/reference/virtual-clusters.md §1, §4 (service modes, capabilities).
+ * <p>Source: docs/reference/cockroachdb-virtual-clusters.md §1, §4 (service modes, capabilities).
  */
 package io.biplane.kv.server;

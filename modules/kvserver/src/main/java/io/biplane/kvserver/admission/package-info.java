@@ -11,8 +11,8 @@
  *
  * <p>Left out: store tokens, tenant weights, elastic CPU tokens and epoch-LIFO.
  *
- * <p>Sources: docs/reference/virtual-clusters.md §11; CockroachDB {@code util/admission} and
- * {@code kvserver/tenantrate}.
+ * <p>Sources: docs/reference/cockroachdb-virtual-clusters.md §11; CockroachDB
+ * {@code util/admission} and {@code kvserver/tenantrate}.
  */
 @NullMarked
 package io.biplane.kvserver.admission;

@@ -11,7 +11,7 @@ import io.biplane.kernel.trace.TraceName;
  * <p>Source: docs/reference/operations.md §2 phase 1: {@code /health?ready=1} answers 503 from the
  * beginning of a drain, while the node still serves everything, and from when its liveness record
  * has run out. Which virtual cluster's readiness counts is chosen as for any HTTP request: by name,
- * else the default target (docs/reference/virtual-clusters.md §8).
+ * else the default target (docs/reference/cockroachdb-virtual-clusters.md §8).
  */
 public final class Health {
     /** Service name on each node. */

@@ -14,6 +14,6 @@
  *
  * <p>Thread and time: an actor of the node; waits by timers of the node's scheduler.
  *
- * <p>Source: docs/reference/virtual-clusters.md §8.
+ * <p>Source: docs/reference/cockroachdb-virtual-clusters.md §8.
  */
 package io.biplane.node.router;

@@ -52,7 +52,9 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
 
     private static final long USUAL_DIAL_NANOS = KvConfig.defaults().routing().dialTimeoutNanos();
 
-    /** Source: docs/reference/virtual-clusters.md §4: limit 10 min, back-off up to 10 s. */
+    /**
+     * Source: docs/reference/cockroachdb-virtual-clusters.md §4: limit 10 min, back-off up to 10 s.
+     */
     private static final long STOP_LIMIT_NANOS = 600_000_000_000L;
 
     private static final Backoff STOP_BACKOFF =

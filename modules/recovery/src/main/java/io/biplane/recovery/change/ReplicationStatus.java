@@ -2,7 +2,9 @@ package io.biplane.recovery.change;
 
 import io.biplane.base.id.ClusterVersion;
 
-/** The status of a stream on the standby. Source: docs/reference/virtual-clusters.md §3. */
+/**
+ * The status of a stream on the standby. Source: docs/reference/cockroachdb-virtual-clusters.md §3.
+ */
 public enum ReplicationStatus {
     INITIALIZING("initializing replication"),
     CREATING_SPLITS("creating initial splits"),

@@ -27,7 +27,7 @@ import java.util.Optional;
 /**
  * Replication into a virtual cluster that shares its past with the source. The destination is
  * reverted to the time at which the two diverged, and only later writes are streamed. Source of the
- * errors: docs/reference/replication.md §6.
+ * errors: docs/reference/cockroachdb-replication.md §6.
  */
 public final class Failback {
     private static final String FULL_COPY =

@@ -37,7 +37,10 @@ import java.util.List;
  * Any attempt may repeat any step.
  */
 public final class Failover {
-    /** How long a failback needs no initial scan. Source: docs/reference/replication.md §5. */
+    /**
+     * How long a failback needs no initial scan. Source: docs/reference/cockroachdb-replication.md
+     * §5.
+     */
     private static final Duration FAILBACK_WINDOW = Duration.ofHours(24);
 
     private final JobContext job;

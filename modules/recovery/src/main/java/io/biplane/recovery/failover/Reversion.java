@@ -27,7 +27,7 @@ import java.util.TreeSet;
  * spans that {@link IngestionState#reverted} lists, and sends nothing once that lists all.
  */
 final class Reversion {
-    /** Source: docs/reference/replication.md §5. */
+    /** Source: docs/reference/cockroachdb-replication.md §5. */
     private static final Duration SAVE_INTERVAL = Duration.ofSeconds(15);
 
     private final JobContext job;

@@ -23,7 +23,7 @@
  * <p>Thread and time: the actor of the statement or the job. The failover time is a reading of the
  * source's clock.
  *
- * <p>Source: docs/reference/replication.md §5 and §6. The fence is our choice.
+ * <p>Source: docs/reference/cockroachdb-replication.md §5 and §6. The fence is our choice.
  */
 @NullMarked
 package io.biplane.recovery.failover;

@@ -34,7 +34,7 @@ public record IngestionState(
         List<String> sourceAddresses,
         List<Span> reverted,
         String error) {
-    /** Source: docs/reference/replication.md §4. */
+    /** Source: docs/reference/cockroachdb-replication.md §4. */
     public static final Duration DEFAULT_RETENTION = Duration.ofHours(4);
 
     private static final int FORMAT = 1;

@@ -16,7 +16,7 @@ import java.util.Optional;
 /** The values of a statement's replication options. */
 public record StreamOptions(
         Optional<Duration> retention, Optional<Duration> expirationWindow, boolean hasReader) {
-    /** Source: docs/reference/replication.md §4. */
+    /** Source: docs/reference/cockroachdb-replication.md §4. */
     private static final Interval LONGEST = new Interval(0, 0, Integer.MAX_VALUE * 1_000_000L);
 
     private static final Interval ZERO = new Interval(0, 0, 0);

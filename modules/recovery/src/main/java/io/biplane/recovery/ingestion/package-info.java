@@ -13,7 +13,7 @@
  *
  * <p>Thread and time: the actor of the statement or the job. All timestamps are the source's.
  *
- * <p>Source: docs/reference/replication.md §4.
+ * <p>Source: docs/reference/cockroachdb-replication.md §4.
  */
 @NullMarked
 package io.biplane.recovery.ingestion;

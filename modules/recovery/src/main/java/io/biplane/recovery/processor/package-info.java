@@ -22,7 +22,7 @@
  *
  * <p>Thread and time: all processors of a node share the service's actor.
  *
- * <p>Source: docs/reference/replication.md §3.
+ * <p>Source: docs/reference/cockroachdb-replication.md §3.
  */
 @NullMarked
 package io.biplane.recovery.processor;

@@ -18,7 +18,7 @@ import io.biplane.sqlserver.record.TenantReplication;
 
 /** Creates reader virtual clusters. {@link TenantData#dropReader} removes them. */
 public final class Readers {
-    /** Source: docs/reference/replication.md §7. */
+    /** Source: docs/reference/cockroachdb-replication.md §7. */
     private static final ClusterVersion SINCE = new ClusterVersion(24, 3);
 
     private static final String SUFFIX = "-readonly";

@@ -1,6 +1,6 @@
 /**
  * The reader virtual cluster, which serves queries on a standby virtual cluster while it is being
- * replicated. Source: docs/reference/replication.md §7.
+ * replicated. Source: docs/reference/cockroachdb-replication.md §7.
  *
  * <p>Entry types: {@link io.biplane.recovery.reader.Readers} creates one, and
  * {@link io.biplane.recovery.reader.ReaderJob} starts its service and moves its time.

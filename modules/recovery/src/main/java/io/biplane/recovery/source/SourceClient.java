@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * call. A failed call may have been carried out.
  */
 public final class SourceClient {
-    /** Source: docs/reference/replication.md, {@code EXPIRATION WINDOW}. */
+    /** Source: docs/reference/cockroachdb-replication.md, {@code EXPIRATION WINDOW}. */
     public static final Duration DEFAULT_WINDOW = Duration.ofHours(24);
     /** Per host. Our choice: the time after which a node gives up a silent connection. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);

@@ -20,7 +20,7 @@ import java.util.List;
 
 /**
  * Splits the destination at the source's range boundaries and scatters the ranges, so that the
- * ingestion is spread over the nodes. Source: docs/reference/replication.md §3, step 3.
+ * ingestion is spread over the nodes. Source: docs/reference/cockroachdb-replication.md §3, step 3.
  */
 final class InitialSplits {
     private static final Duration ENFORCED_MIN = Duration.ofHours(6);

@@ -24,7 +24,10 @@ import java.util.List;
 
 /** Checks who may run a statement on replication, and passes it to the class that runs it. */
 public final class ReplicationStatements {
-    /** The release that moved EXPIRATION WINDOW. Source: docs/reference/virtual-clusters.md §2. */
+    /**
+     * The release that moved EXPIRATION WINDOW. Source:
+     * docs/reference/cockroachdb-virtual-clusters.md §2.
+     */
     private static final ClusterVersion SET_SOURCE = new ClusterVersion(25, 2);
 
     private final ControlContext context;

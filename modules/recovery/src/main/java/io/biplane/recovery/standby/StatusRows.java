@@ -31,7 +31,7 @@ import java.util.function.Function;
 
 /**
  * The result of SHOW VIRTUAL CLUSTER with replication columns, which depend on the node's release.
- * Source: docs/reference/virtual-clusters.md §2.
+ * Source: docs/reference/cockroachdb-virtual-clusters.md §2.
  */
 final class StatusRows {
     /** From here on, the status columns replace {@code data_state} and {@code service_mode}. */

@@ -53,8 +53,8 @@ final class StreamCreation {
     }
 
     /**
-     * A former primary without virtualization may fail back. Source: docs/reference/replication.md
-     * §6.
+     * A former primary without virtualization may fail back. Source:
+     * docs/reference/cockroachdb-replication.md §6.
      */
     private Promise<Unit> checkVirtualized(KvTransaction transaction) {
         if (context.server().zoneDefaults().isVirtualized()) {

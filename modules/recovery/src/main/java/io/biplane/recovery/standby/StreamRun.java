@@ -31,8 +31,8 @@ import java.util.function.Supplier;
 /**
  * One attempt of an ingestion job, until the failover is due. It plans and runs flows one after
  * another, and meanwhile sends heartbeats and watches the job's row. None of these waits for
- * another, so a silent source does not delay a failover. Source: docs/reference/replication.md §3
- * and §8.
+ * another, so a silent source does not delay a failover. Source:
+ * docs/reference/cockroachdb-replication.md §3 and §8.
  */
 final class StreamRun {
     private static final Setting<Duration> HEARTBEAT_INTERVAL = Setting.duration(

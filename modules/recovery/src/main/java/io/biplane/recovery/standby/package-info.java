@@ -8,7 +8,8 @@
  *
  * <p>Thread and time: the actor of the session or the job.
  *
- * <p>Sources: docs/reference/replication.md; docs/reference/virtual-clusters.md §2 and §3.
+ * <p>Sources: docs/reference/cockroachdb-replication.md;
+ * docs/reference/cockroachdb-virtual-clusters.md §2 and §3.
  */
 @NullMarked
 package io.biplane.recovery.standby;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import java.time.Duration;
 import java.util.List;
 
-/** The times of a stream. Source: docs/reference/replication.md §4. */
+/** The times of a stream. Source: docs/reference/cockroachdb-replication.md §4. */
 class IngestionStateTest {
     private static final Span FIRST = TenantKeys.span(new TenantId(3));
     private static final Span SECOND = TenantKeys.span(new TenantId(5));

@@ -12,7 +12,7 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * The {@code kv.tenant_rate_limiter.*} settings. Rates and costs are in KV compute units. Source:
- * docs/reference/virtual-clusters.md §11.
+ * docs/reference/cockroachdb-virtual-clusters.md §11.
  *
  * @param rate units per second and node; the default, which is negative, counts per vCPU
  * @param burstSeconds the size of a bucket, in seconds of the rate

@@ -18,6 +18,6 @@
  * <p>Thread and time: values and pure functions; no time.
  *
  * <p>Sources: {@code settings.csv} beside {@code SettingsRegistry} (names, types, defaults,
- * scopes), docs/reference/virtual-clusters.md §6 (rules and errors).
+ * scopes), docs/reference/cockroachdb-virtual-clusters.md §6 (rules and errors).
  */
 package io.biplane.settings.registry;

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /**
  * The registry against the reference table, and which value counts. Source:
- * docs/reference/virtual-clusters.md §6.
+ * docs/reference/cockroachdb-virtual-clusters.md §6.
  */
 class SettingsTest {
     private final SettingsRegistry registry = SettingsRegistry.instance();

@@ -15,6 +15,6 @@
  *
  * <p>Thread and time: the session's thread; no clock.
  *
- * <p>Sources: docs/reference/virtual-clusters.md §2 (statements), §6, §9, §10 (errors).
+ * <p>Sources: docs/reference/cockroachdb-virtual-clusters.md §2 (statements), §6, §9, §10 (errors).
  */
 package io.biplane.sql.admin;

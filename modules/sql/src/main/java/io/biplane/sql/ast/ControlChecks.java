@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What {@link ControlStatement}s have in common. Texts: docs/reference/virtual-clusters.md §6 and
- * §9.
+ * What {@link ControlStatement}s have in common. Texts:
+ * docs/reference/cockroachdb-virtual-clusters.md §6 and §9.
  */
 final class ControlChecks {
     /** Tag of statements that return rows. */
@@ -20,7 +20,7 @@ final class ControlChecks {
     /** Tag of most changes of one virtual cluster. */
     static final String ALTER = "ALTER VIRTUAL CLUSTER";
 
-    /** Source: docs/reference/virtual-clusters.md §1, name rule. */
+    /** Source: docs/reference/cockroachdb-virtual-clusters.md §1, name rule. */
     private static final Pattern NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,98}[a-z0-9])?");
 
     private static final String VERSION = "version";
@@ -67,7 +67,7 @@ final class ControlChecks {
         }
     }
 
-    /** Source: docs/reference/replication.md §6. */
+    /** Source: docs/reference/cockroachdb-replication.md §6. */
     static void rejectSystemDestination(TenantSpec target) {
         if (target.isSystem()) {
             throw SqlError.of(

@@ -11,7 +11,7 @@ import java.util.Optional;
  * a session has to know of it; what it does is a {@link Handler}'s. Whether its target exists and
  * is in the right state is for the control plane.
  *
- * <p>Texts of refusals: docs/reference/virtual-clusters.md §6 and §9.
+ * <p>Texts of refusals: docs/reference/cockroachdb-virtual-clusters.md §6 and §9.
  */
 public sealed interface ControlStatement extends Statement, Restricted
         permits ControlStatement.ShowVirtualClusters,

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The statements of physical cluster replication. Source: docs/reference/virtual-clusters.md §2.
+ * The statements of physical cluster replication. Source:
+ * docs/reference/cockroachdb-virtual-clusters.md §2.
  */
 @NullMarked
 public sealed interface ReplicationStatement extends RecoveryStatement {

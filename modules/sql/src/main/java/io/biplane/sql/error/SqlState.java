@@ -7,13 +7,13 @@ import java.util.TreeMap;
 /** The SQLSTATEs this module answers with. Source of codes: PostgreSQL 15 manual, appendix A. */
 public enum SqlState {
     /**
-     * Also the answer for a stopped or unknown virtual cluster; docs/reference/virtual-clusters.md
-     * §8.
+     * Also the answer for a stopped or unknown virtual cluster;
+     * docs/reference/cockroachdb-virtual-clusters.md §8.
      */
     CONNECTION_EXCEPTION("08000"),
     /**
      * CockroachDB rejects unsafe statements with the class of warnings;
-     * docs/reference/virtual-clusters.md §5.
+     * docs/reference/cockroachdb-virtual-clusters.md §5.
      */
     SUCCESSFUL_COMPLETION("00000"),
     WARNING("01000"),

@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * A privilege on a whole virtual cluster. Sources: CockroachDB "Supported privileges";
- * docs/reference/virtual-clusters.md §2, §6 and §10.
+ * docs/reference/cockroachdb-virtual-clusters.md §2, §6 and §10.
  */
 public enum SystemPrivilege {
     BACKUP,

@@ -28,7 +28,7 @@ import java.util.List;
  *
  * <p>Nothing here is acknowledged twice: a client that hears nothing asks again after a time-out of
  * its own, and learns of a process that died from {@link Transport#onPeerLost}. Source:
- * docs/reference/virtual-clusters.md §8.
+ * docs/reference/cockroachdb-virtual-clusters.md §8.
  */
 public final class ConnectProtocol {
     /** Service name on each node. */

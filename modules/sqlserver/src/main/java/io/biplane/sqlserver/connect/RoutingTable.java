@@ -51,8 +51,9 @@ public record RoutingTable(
 
     /**
      * Decides about a name; an empty one means the default target. That is waited for also on a
-     * node that drains, where it will not come. Source: docs/reference/virtual-clusters.md §8;
-     * CockroachDB {@code shouldWaitForTenantServer}.
+     * node that drains, where it will not come. Source:
+     * docs/reference/cockroachdb-virtual-clusters.md §8; CockroachDB
+     * {@code shouldWaitForTenantServer}.
      */
     public Route route(String requested) {
         String name = target(requested);

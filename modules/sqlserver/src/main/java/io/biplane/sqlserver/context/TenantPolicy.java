@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param enforcesCapabilities whether a shared service has only its stored capabilities in every
  *     release
  * @param isLimitedToOne whether there may be only one beside the system's, as documented. Source:
- *     docs/reference/virtual-clusters.md §1.
+ *     docs/reference/cockroachdb-virtual-clusters.md §1.
  */
 @NullMarked
 public record TenantPolicy(boolean enforcesCapabilities, boolean isLimitedToOne) {

@@ -23,7 +23,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Grants, revokes and shows capabilities. Source: docs/reference/virtual-clusters.md §2 and §7. */
+/**
+ * Grants, revokes and shows capabilities. Source: docs/reference/cockroachdb-virtual-clusters.md §2
+ * and §7.
+ */
 @NullMarked
 final class CapabilityStatements {
     private CapabilityStatements() {}

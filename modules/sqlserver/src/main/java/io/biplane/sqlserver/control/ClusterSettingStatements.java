@@ -35,7 +35,7 @@ import java.util.TreeMap;
 
 /**
  * SET, RESET and SHOW CLUSTER SETTING, for oneself and for others. Source:
- * docs/reference/virtual-clusters.md §6.
+ * docs/reference/cockroachdb-virtual-clusters.md §6.
  */
 final class ClusterSettingStatements {
     private ClusterSettingStatements() {}

@@ -12,8 +12,8 @@ import io.biplane.sqlserver.context.ServerView;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Which virtual cluster may run which range statement. Source: docs/reference/virtual-clusters.md
- * §7.
+ * Which virtual cluster may run which range statement. Source:
+ * docs/reference/cockroachdb-virtual-clusters.md §7.
  */
 @NullMarked
 final class RangeRules {

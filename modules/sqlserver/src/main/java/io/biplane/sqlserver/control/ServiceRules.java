@@ -9,7 +9,7 @@ import io.biplane.sqlserver.record.TenantRecord;
 
 /**
  * What a statement about a service does in each mode. Pure. Source: the table of
- * docs/reference/virtual-clusters.md §4.
+ * docs/reference/cockroachdb-virtual-clusters.md §4.
  *
  * <pre>
  *   from       START SHARED   START EXTERNAL   STOP

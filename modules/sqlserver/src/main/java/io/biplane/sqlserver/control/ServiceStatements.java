@@ -15,8 +15,8 @@ import io.biplane.sqlserver.system.Transactions;
 import java.util.List;
 
 /**
- * ALTER VIRTUAL CLUSTER … START SERVICE, STOP SERVICE. Source: docs/reference/virtual-clusters.md
- * §4.
+ * ALTER VIRTUAL CLUSTER … START SERVICE, STOP SERVICE. Source:
+ * docs/reference/cockroachdb-virtual-clusters.md §4.
  */
 final class ServiceStatements {
     private ServiceStatements() {}

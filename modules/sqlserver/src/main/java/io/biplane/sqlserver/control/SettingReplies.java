@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Cluster settings as rows. Columns and order: docs/reference/virtual-clusters.md §6. */
+/**
+ * Cluster settings as rows. Columns and order: docs/reference/cockroachdb-virtual-clusters.md §6.
+ */
 final class SettingReplies {
     private SettingReplies() {}
 

@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /**
  * Who may see and set which cluster setting. Pure; refusals are thrown as {@link SqlException}.
- * Source: docs/reference/virtual-clusters.md §6, the table of actions and results.
+ * Source: docs/reference/cockroachdb-virtual-clusters.md §6, the table of actions and results.
  */
 public final class SettingRules {
     /** Whether who tries to set a hidden setting is told where it can be set. */

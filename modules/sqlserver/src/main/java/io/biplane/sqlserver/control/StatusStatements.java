@@ -69,7 +69,7 @@ final class StatusStatements implements StatusPort {
                 .map(tenants -> tenants.stream().map(StatusStatements::row).toList());
     }
 
-    /** Source of the numbers: docs/reference/virtual-clusters.md §3 and §4. */
+    /** Source of the numbers: docs/reference/cockroachdb-virtual-clusters.md §3 and §4. */
     private static Object[] row(TenantRecord tenant) {
         long dataState = switch (tenant.dataState()) {
             case ADD -> 0;

@@ -38,11 +38,12 @@ final class TenantStatements {
             Setting.bool("sql.drop_virtual_cluster.enabled", SettingScope.SYSTEM_ONLY);
 
     /**
-     * First id of an application virtual cluster. Source: docs/reference/virtual-clusters.md §1.
+     * First id of an application virtual cluster. Source:
+     * docs/reference/cockroachdb-virtual-clusters.md §1.
      */
     private static final long FIRST_ID = 3;
 
-    /** Source: docs/reference/virtual-clusters.md §2. */
+    /** Source: docs/reference/cockroachdb-virtual-clusters.md §2. */
     private static final List<ControlReply.Column> COLUMNS = List.of(
             new ControlReply.Column("id", SqlType.INT8),
             new ControlReply.Column("name", SqlType.STRING),

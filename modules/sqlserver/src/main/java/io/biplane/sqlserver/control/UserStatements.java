@@ -44,7 +44,8 @@ import java.util.stream.Stream;
 /**
  * Carries out statements on users and roles: rows of the virtual cluster's own, which hold
  * verifiers and never a password. Sources: CockroachDB "CREATE USER", "GRANT";
- * docs/reference/virtual-clusters.md §8 (a user of one virtual cluster is none of another).
+ * docs/reference/cockroachdb-virtual-clusters.md §8 (a user of one virtual cluster is none of
+ * another).
  */
 final class UserStatements {
     /** Source: CockroachDB "CREATE USER", user names. */

@@ -15,6 +15,7 @@
  *
  * <p>Thread and time: the context session's actor.
  *
- * <p>Sources: docs/reference/virtual-clusters.md §2 to §6 and §10; docs/reference/operations.md §4.
+ * <p>Sources: docs/reference/cockroachdb-virtual-clusters.md §2 to §6 and §10;
+ * docs/reference/operations.md §4.
  */
 package io.biplane.sqlserver.control;

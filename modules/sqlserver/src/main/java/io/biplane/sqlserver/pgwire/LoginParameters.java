@@ -12,7 +12,8 @@ import java.util.TreeMap;
 
 /**
  * Reads where a client wants to go from what it begins with. Sources: PostgreSQL 15 manual §55.7
- * (StartupMessage) and §20.1.4 ({@code options}); docs/reference/virtual-clusters.md §8.
+ * (StartupMessage) and §20.1.4 ({@code options}); docs/reference/cockroachdb-virtual-clusters.md
+ * §8.
  */
 public final class LoginParameters {
     private static final String CLUSTER = "cluster";

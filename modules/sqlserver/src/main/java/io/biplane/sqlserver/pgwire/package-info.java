@@ -15,6 +15,6 @@
  *
  * <p>Thread and time: the owner's thread; no clock.
  *
- * <p>Sources: PostgreSQL 15 manual ch. 55; docs/reference/virtual-clusters.md §8.
+ * <p>Sources: PostgreSQL 15 manual ch. 55; docs/reference/cockroachdb-virtual-clusters.md §8.
  */
 package io.biplane.sqlserver.pgwire;

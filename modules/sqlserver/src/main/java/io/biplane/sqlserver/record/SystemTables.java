@@ -24,8 +24,8 @@ public final class SystemTables {
     private static final long SQL_INSTANCES = TenantKeys.SQL_INSTANCES_TABLE_ID;
     private static final long TENANT_SETTINGS = 50;
     /**
-     * Under which tenant id an override for all stands. Source: docs/reference/virtual-clusters.md
-     * §1, {@code tenant_settings}.
+     * Under which tenant id an override for all stands. Source:
+     * docs/reference/cockroachdb-virtual-clusters.md §1, {@code tenant_settings}.
      */
     private static final long ALL_TENANTS = 0;
 

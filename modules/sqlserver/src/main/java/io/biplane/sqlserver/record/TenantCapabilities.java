@@ -14,7 +14,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The capabilities stored for a virtual cluster. Source: docs/reference/virtual-clusters.md §7.
+ * The capabilities stored for a virtual cluster. Source:
+ * docs/reference/cockroachdb-virtual-clusters.md §7.
  *
  * @param spanConfigBounds the value of {@code span_config_bounds}, as JSON; nothing acts on it
  */

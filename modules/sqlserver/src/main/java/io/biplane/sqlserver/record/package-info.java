@@ -14,7 +14,7 @@
  *
  * <p>Thread and time: values only.
  *
- * <p>Sources: docs/reference/virtual-clusters.md §1 (tables), §3 and §4 (states); table ids as
- * CockroachDB's {@code pkg/keys/constants.go}.
+ * <p>Sources: docs/reference/cockroachdb-virtual-clusters.md §1 (tables), §3 and §4 (states); table
+ * ids as CockroachDB's {@code pkg/keys/constants.go}.
  */
 package io.biplane.sqlserver.record;

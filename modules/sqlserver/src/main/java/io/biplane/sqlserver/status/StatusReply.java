@@ -7,7 +7,9 @@ import java.util.List;
 
 /** The reply to a {@link StatusRequest}. */
 public sealed interface StatusReply {
-    /** Source: docs/reference/virtual-clusters.md, on what a virtual cluster may not do. */
+    /**
+     * Source: docs/reference/cockroachdb-virtual-clusters.md, on what a virtual cluster may not do.
+     */
     SqlError SYSTEM_ONLY = SqlError.of(
                     SqlState.FEATURE_NOT_SUPPORTED,
                     "operation is unsupported within a virtual cluster")

@@ -22,7 +22,7 @@
  *
  * <p>Thread and time: actors of the node; timers of its scheduler.
  *
- * <p>Sources: docs/architecture.md; docs/reference/virtual-clusters.md §4;
+ * <p>Sources: docs/architecture.md; docs/reference/cockroachdb-virtual-clusters.md §4;
  * docs/reference/operations.md §2 and §4.
  */
 package io.biplane.sqlserver.tenant;

@@ -15,7 +15,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Columns, types and order of settings as rows. Source: docs/reference/virtual-clusters.md §6. */
+/**
+ * Columns, types and order of settings as rows. Source:
+ * docs/reference/cockroachdb-virtual-clusters.md §6.
+ */
 class SettingRepliesTest {
     private static SettingDefinition setting(String name) {
         return SettingsRegistry.instance().find(name).orElseThrow();

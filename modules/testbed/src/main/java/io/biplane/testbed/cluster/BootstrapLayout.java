@@ -42,8 +42,8 @@ import java.util.TreeMap;
  */
 public final class BootstrapLayout {
     /**
-     * Ids of application virtual clusters begin here. Source: docs/reference/virtual-clusters.md
-     * §1.
+     * Ids of application virtual clusters begin here. Source:
+     * docs/reference/cockroachdb-virtual-clusters.md §1.
      */
     public static final long FIRST_APPLICATION_TENANT = 3;
     /** Replicas of meta, liveness and system ranges. Source: docs/reference/operations.md §7. */
@@ -245,7 +245,7 @@ public final class BootstrapLayout {
 
     /**
      * What initialising sets, then what the configuration says. Source:
-     * docs/reference/virtual-clusters.md §1.
+     * docs/reference/cockroachdb-virtual-clusters.md §1.
      */
     private static List<SettingAssignment> systemSettings(ClusterConfig config) {
         List<SettingAssignment> settings = new ArrayList<>();

@@ -15,6 +15,6 @@
  *
  * <p>Thread and time: the intruder is control; its client is an actor of the node's process.
  *
- * <p>Sources: docs/architecture.md (the wall); docs/reference/virtual-clusters.md §1.
+ * <p>Sources: docs/architecture.md (the wall); docs/reference/cockroachdb-virtual-clusters.md §1.
  */
 package io.biplane.testbed.hostile;

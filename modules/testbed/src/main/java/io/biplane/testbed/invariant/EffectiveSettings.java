@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * Checks by which settings SQL servers work: each value is what the rows say, by a reference
  * function that is written down here once more. First hit wins: what the operator imposes on this
  * virtual cluster, on all, for a system-visible setting the system's value, the own value, the
- * default. Source: docs/reference/virtual-clusters.md §6.
+ * default. Source: docs/reference/cockroachdb-virtual-clusters.md §6.
  *
  * <p>Looks whenever a server has read rows: a setting that was set since the server began, and one
  * that is not set any more. It asks as the server's own parts do, so that what they keep of former

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
  * system, and the system goes no further than each that is served can follow in one upgrade: no
  * binary could serve it any more. A virtual cluster counts as served while every node says so, by
  * the rows it read last. What is written before its version is active, {@link VersionGates} and
- * {@link InstanceRows} find. Source: docs/reference/virtual-clusters.md.
+ * {@link InstanceRows} find. Source: docs/reference/cockroachdb-virtual-clusters.md.
  */
 public final class VersionOrder {
     private static final String SYSTEM = "system";

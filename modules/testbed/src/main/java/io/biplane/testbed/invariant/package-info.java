@@ -13,6 +13,6 @@
  *
  * <p>Thread and time: called by the simulation's trace, while events happen.
  *
- * <p>Sources: docs/architecture.md (the wall); docs/reference/virtual-clusters.md §1.
+ * <p>Sources: docs/architecture.md (the wall); docs/reference/cockroachdb-virtual-clusters.md §1.
  */
 package io.biplane.testbed.invariant;

@@ -36,7 +36,7 @@ public final class Names {
 
     /**
      * Name of a cluster, virtual cluster, load, region or zone. Rule of virtual cluster names:
-     * docs/reference/virtual-clusters.md §1.
+     * docs/reference/cockroachdb-virtual-clusters.md §1.
      */
     public static final ScalarType<String> NAME_TYPE =
             ScalarType.text("name", "a name such as main", "main", NAME, (text, position) -> {
