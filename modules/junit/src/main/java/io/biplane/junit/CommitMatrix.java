@@ -1,10 +1,10 @@
 package io.biplane.junit;
 
-import io.biplane.jdbc.strike.Coverage;
-import io.biplane.jdbc.strike.Outcome;
-import io.biplane.jdbc.strike.Strike;
-import io.biplane.jdbc.strike.Verdict.Weight;
 import io.biplane.report.page.MatrixPage;
+import io.biplane.testbed.strike.Coverage;
+import io.biplane.testbed.strike.Outcome;
+import io.biplane.testbed.strike.Strike;
+import io.biplane.testbed.strike.Verdict.Weight;
 
 import org.jspecify.annotations.NullMarked;
 

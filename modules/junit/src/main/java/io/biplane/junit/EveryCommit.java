@@ -1,13 +1,5 @@
 package io.biplane.junit;
 
-import io.biplane.jdbc.strike.Baseline;
-import io.biplane.jdbc.strike.Coverage;
-import io.biplane.jdbc.strike.Observation;
-import io.biplane.jdbc.strike.Outcome;
-import io.biplane.jdbc.strike.Point;
-import io.biplane.jdbc.strike.StrikeRules;
-import io.biplane.jdbc.strike.TestEnding;
-import io.biplane.jdbc.strike.Verdict.Weight;
 import io.biplane.junit.Trial.Run;
 import io.biplane.junit.bytecode.WrittenElements;
 import io.biplane.junit.instance.Framework;
@@ -24,6 +16,14 @@ import io.biplane.junit.sim.StrikeRun;
 import io.biplane.runner.api.ScenarioEngine.RunCrashed;
 import io.biplane.runner.swarm.SwarmRun;
 import io.biplane.sql.parse.Secrets;
+import io.biplane.testbed.strike.Baseline;
+import io.biplane.testbed.strike.Coverage;
+import io.biplane.testbed.strike.Observation;
+import io.biplane.testbed.strike.Outcome;
+import io.biplane.testbed.strike.Point;
+import io.biplane.testbed.strike.StrikeRules;
+import io.biplane.testbed.strike.TestEnding;
+import io.biplane.testbed.strike.Verdict.Weight;
 
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.extension.Extension;

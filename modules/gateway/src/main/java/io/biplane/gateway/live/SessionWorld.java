@@ -23,6 +23,7 @@ import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.result.FaultWindow;
+import io.biplane.testbed.tap.Taps;
 
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -38,6 +39,7 @@ import java.util.function.Consumer;
  */
 final class SessionWorld implements AutoCloseable {
     private final LiveRun run;
+    private final Taps taps;
     private final Border border;
     private final Optional<FolderBoundary> folder;
     private final Console console;
@@ -80,7 +82,8 @@ final class SessionWorld implements AutoCloseable {
                             ? plan.home()
                             : SessionPlan.homeOf(scenario.clusters().get(i)));
         }
-        this.border = new Border(clusters, link, homes::get);
+        this.taps = new Taps(run::sinceZeroNanos);
+        this.border = new Border(clusters, link, homes::get, Optional.of(taps));
         this.folder = plan.externalIoDir().map(any -> new FolderBoundary(clusters.all()));
         this.console = new Console(
                 watch,
@@ -137,6 +140,11 @@ final class SessionWorld implements AutoCloseable {
 
     SessionWatch watch() {
         return watch;
+    }
+
+    /** Those of the real clients. */
+    Taps taps() {
+        return taps;
     }
 
     Border border() {

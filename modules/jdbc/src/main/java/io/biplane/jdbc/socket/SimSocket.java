@@ -1,7 +1,5 @@
 package io.biplane.jdbc.socket;
 
-import io.biplane.jdbc.tap.Tap;
-import io.biplane.jdbc.tap.Wire;
 import io.biplane.jdbc.thread.AppProcess;
 import io.biplane.jdbc.thread.Turns;
 import io.biplane.jdbc.thread.Waits;
@@ -9,6 +7,7 @@ import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.port.PortProtocol;
 import io.biplane.testbed.border.BorderInput;
 import io.biplane.testbed.border.BorderOutput;
+import io.biplane.testbed.tap.Tap;
 
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +40,9 @@ final class SimSocket extends Socket {
     private final InputStream input = new Input();
     private final OutputStream output = new Output();
 
+    /** What has passed the tap, and the client has not read. */
+    private ByteBuffer tapped = ByteBuffer.allocate(0);
+
     /** Bytes that were written, and that the server has not taken. */
     private int inFlight;
 
@@ -62,7 +64,7 @@ final class SimSocket extends Socket {
         this.sockets = sockets;
         this.number = number;
         this.tap = sockets.taps()
-                .open(number, port, process == null ? null : process.instance(), new Streams());
+                .open(number, port, process == null ? null : process.instance(), this::reset);
     }
 
     /**
@@ -140,9 +142,8 @@ final class SimSocket extends Socket {
         return count;
     }
 
-    private void write(byte[] source, int offset, int length) throws IOException {
-        int end = offset + length;
-        for (int next = offset; next < end; ) {
+    private void write(byte[] source) throws IOException {
+        for (int next = 0; next < source.length; ) {
             NetworkWaits.until(
                     "room to write on connection " + number,
                     () -> room() > 0 || isOver(),
@@ -156,7 +157,7 @@ final class SimSocket extends Socket {
                 // As in TCP, the write succeeds, and the reader finds the server's last words.
                 return;
             }
-            int count = Math.min(end - next, room());
+            int count = Math.min(source.length - next, room());
             sockets.send(
                     process,
                     new BorderInput.Received(
@@ -246,23 +247,41 @@ final class SimSocket extends Socket {
         return "simulated connection " + number;
     }
 
-    private final class Streams implements Wire {
-        @Override
-        public int read(byte[] target, int offset, int length) throws IOException {
-            return SimSocket.this.read(target, offset, length);
-        }
+    private void reset() {
+        isClosedByPeer = true;
+        isReset = true;
+        received.clear();
+        sockets.send(process, new BorderInput.HungUp(number));
+    }
 
-        @Override
-        public void write(byte[] source, int offset, int length) throws IOException {
-            SimSocket.this.write(source, offset, length);
+    private int readThroughTap(byte[] target, int offset, int length) throws IOException {
+        while (!tapped.hasRemaining()) {
+            int count;
+            try {
+                count = read(target, offset, length);
+            } catch (IOException broken) {
+                tap.interrupted(broken.getMessage());
+                throw broken;
+            }
+            if (count < 0) {
+                tap.interrupted("closed by the server");
+                return count;
+            }
+            tapped = ByteBuffer.wrap(
+                    tap.fromServer(Arrays.copyOfRange(target, offset, offset + count)));
         }
+        int count = Math.min(length, tapped.remaining());
+        tapped.get(target, offset, count);
+        return count;
+    }
 
-        @Override
-        public void reset() {
-            isClosedByPeer = true;
-            isReset = true;
-            received.clear();
-            sockets.send(process, new BorderInput.HungUp(number));
+    private void writeThroughTap(byte[] bytes) throws IOException {
+        byte[] passed = tap.fromClient(bytes);
+        try {
+            write(passed);
+        } catch (IOException broken) {
+            tap.interrupted(broken.getMessage());
+            throw broken;
         }
     }
 
@@ -278,7 +297,7 @@ final class SimSocket extends Socket {
             Objects.checkFromIndexSize(offset, length, target.length);
             sockets.checkCaller(process);
             isBetweenRequests = true;
-            return length == 0 ? 0 : tap.read(target, offset, length);
+            return length == 0 ? 0 : readThroughTap(target, offset, length);
         }
 
         @Override
@@ -311,7 +330,7 @@ final class SimSocket extends Socket {
                 isBetweenRequests = false;
                 Objects.requireNonNull(Turns.current()).beforeStatement();
             }
-            tap.write(source, offset, length);
+            writeThroughTap(Arrays.copyOfRange(source, offset, offset + length));
         }
 
         @Override

@@ -1,7 +1,5 @@
 package io.biplane.jdbc.socket;
 
-import io.biplane.jdbc.tap.ConnectionLog;
-import io.biplane.jdbc.tap.Taps;
 import io.biplane.jdbc.thread.AppProcess;
 import io.biplane.jdbc.thread.Origin;
 import io.biplane.jdbc.thread.Turns;
@@ -10,6 +8,8 @@ import io.biplane.sqlserver.port.ConnectionSecrets;
 import io.biplane.testbed.border.Border;
 import io.biplane.testbed.border.BorderInput;
 import io.biplane.testbed.border.BorderOutput;
+import io.biplane.testbed.tap.ConnectionLog;
+import io.biplane.testbed.tap.Taps;
 
 import org.jspecify.annotations.Nullable;
 

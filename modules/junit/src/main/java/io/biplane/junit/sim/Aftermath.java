@@ -1,8 +1,8 @@
 package io.biplane.junit.sim;
 
-import io.biplane.jdbc.tap.ConnectionLog;
-import io.biplane.jdbc.tap.LoggedStatement;
-import io.biplane.jdbc.tap.LoggedStatement.State;
+import io.biplane.testbed.tap.ConnectionLog;
+import io.biplane.testbed.tap.LoggedStatement;
+import io.biplane.testbed.tap.LoggedStatement.State;
 
 import org.jspecify.annotations.NullMarked;
 

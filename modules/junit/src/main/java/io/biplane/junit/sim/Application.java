@@ -3,7 +3,6 @@ package io.biplane.junit.sim;
 import io.biplane.jdbc.socket.Login;
 import io.biplane.jdbc.socket.Sockets;
 import io.biplane.jdbc.substitute.SimThreadPool;
-import io.biplane.jdbc.tap.Taps;
 import io.biplane.jdbc.thread.Priorities;
 import io.biplane.jdbc.thread.RunEnded;
 import io.biplane.jdbc.thread.Turns;
@@ -18,6 +17,7 @@ import io.biplane.kernel.sim.Simulation;
 import io.biplane.runner.driven.DrivenRun;
 import io.biplane.testbed.border.Border;
 import io.biplane.testbed.cluster.SimCluster;
+import io.biplane.testbed.tap.Taps;
 
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +72,8 @@ final class Application implements VirtualTime, Sockets.Listener {
         Border border = new Border(
                 run.clusters(),
                 LinkSpec.of(run.scenario().environment().network().clients()),
-                cluster -> home(test, cluster));
+                cluster -> home(test, cluster),
+                Optional.empty());
         run.loads().addClientHost(Border.HOST);
         this.turns = new Turns(
                 this, simulation::random, Math.max(LIMIT_NANOS, run.scenario().horizonNanos()));

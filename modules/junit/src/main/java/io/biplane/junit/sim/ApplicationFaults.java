@@ -1,10 +1,6 @@
 package io.biplane.junit.sim;
 
 import io.biplane.base.random.SimRandom;
-import io.biplane.jdbc.tap.ConnectionFault;
-import io.biplane.jdbc.tap.ConnectionLog;
-import io.biplane.jdbc.tap.Taps;
-import io.biplane.jdbc.tap.Write;
 import io.biplane.jdbc.thread.Turns;
 import io.biplane.jdbc.thread.Waits;
 import io.biplane.junit.instance.TestMistake;
@@ -13,6 +9,10 @@ import io.biplane.runner.api.StepOutcome;
 import io.biplane.scenario.timeline.InstanceFault;
 import io.biplane.scenario.timeline.VerbFacts;
 import io.biplane.testbed.cluster.SimNode;
+import io.biplane.testbed.tap.ConnectionFault;
+import io.biplane.testbed.tap.ConnectionLog;
+import io.biplane.testbed.tap.Taps;
+import io.biplane.testbed.tap.Write;
 
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

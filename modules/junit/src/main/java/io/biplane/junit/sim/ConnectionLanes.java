@@ -1,12 +1,12 @@
 package io.biplane.junit.sim;
 
-import io.biplane.jdbc.tap.ConnectionLog;
-import io.biplane.jdbc.tap.LoggedStatement;
-import io.biplane.jdbc.tap.LoggedStatement.State;
 import io.biplane.testbed.detail.ConnectionLane;
 import io.biplane.testbed.detail.ConnectionLane.Ending;
 import io.biplane.testbed.detail.ConnectionLane.Mark;
 import io.biplane.testbed.detail.ConnectionLane.Transaction;
+import io.biplane.testbed.tap.ConnectionLog;
+import io.biplane.testbed.tap.LoggedStatement;
+import io.biplane.testbed.tap.LoggedStatement.State;
 
 import org.jspecify.annotations.NullMarked;
 

@@ -1,10 +1,6 @@
 package io.biplane.junit.sim;
 
 import io.biplane.checker.history.Visible;
-import io.biplane.jdbc.tap.ConnectionLog;
-import io.biplane.jdbc.tap.LoggedStatement;
-import io.biplane.jdbc.tap.Refusals.Refusal;
-import io.biplane.jdbc.tap.Taps;
 import io.biplane.junit.shrink.SqlRecord;
 import io.biplane.testbed.border.Border;
 import io.biplane.testbed.cluster.SimCluster;
@@ -12,6 +8,10 @@ import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.detail.ConnectionLane;
 import io.biplane.testbed.result.FaultWindow;
+import io.biplane.testbed.tap.ConnectionLog;
+import io.biplane.testbed.tap.LoggedStatement;
+import io.biplane.testbed.tap.Refusals.Refusal;
+import io.biplane.testbed.tap.Taps;
 
 import org.jspecify.annotations.NullMarked;
 

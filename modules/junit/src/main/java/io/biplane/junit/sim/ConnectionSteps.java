@@ -1,11 +1,11 @@
 package io.biplane.junit.sim;
 
-import io.biplane.jdbc.tap.ConnectionFault;
-import io.biplane.jdbc.tap.ConnectionLog;
 import io.biplane.junit.shrink.TestTrace;
 import io.biplane.runner.api.StepOutcome;
 import io.biplane.scenario.timeline.ApplicationFault;
 import io.biplane.scenario.timeline.VerbFacts;
+import io.biplane.testbed.tap.ConnectionFault;
+import io.biplane.testbed.tap.ConnectionLog;
 
 import org.jspecify.annotations.NullMarked;
 

@@ -1,11 +1,11 @@
 package io.biplane.junit.sim;
 
-import io.biplane.jdbc.tap.ConnectionFault;
 import io.biplane.junit.shrink.TestTrace;
 import io.biplane.runner.api.StepOutcome;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.timeline.InstanceFault;
 import io.biplane.scenario.timeline.Remedy;
+import io.biplane.testbed.tap.ConnectionFault;
 
 import org.jspecify.annotations.NullMarked;
 

@@ -1,9 +1,5 @@
 package io.biplane.junit.sim;
 
-import io.biplane.jdbc.tap.ConnectionFault;
-import io.biplane.jdbc.tap.ConnectionLog;
-import io.biplane.jdbc.tap.Taps;
-import io.biplane.jdbc.tap.Write;
 import io.biplane.jdbc.thread.Turns;
 import io.biplane.jdbc.thread.Waits;
 import io.biplane.junit.shrink.TestTrace;
@@ -13,6 +9,10 @@ import io.biplane.testbed.border.Border;
 import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
+import io.biplane.testbed.tap.ConnectionFault;
+import io.biplane.testbed.tap.ConnectionLog;
+import io.biplane.testbed.tap.Taps;
+import io.biplane.testbed.tap.Write;
 
 import org.jspecify.annotations.NullMarked;
 

@@ -1,7 +1,6 @@
 package io.biplane.junit.sim;
 
 import io.biplane.base.random.SimRandom;
-import io.biplane.jdbc.tap.ConnectionFault;
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.junit.shrink.TestTrace;
 import io.biplane.node.drain.DrainOptions;
@@ -17,6 +16,7 @@ import io.biplane.scenario.timeline.VerbFacts.Effect;
 import io.biplane.testbed.cluster.Location;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.result.FaultWindow;
+import io.biplane.testbed.tap.ConnectionFault;
 
 import java.util.ArrayList;
 import java.util.EnumSet;

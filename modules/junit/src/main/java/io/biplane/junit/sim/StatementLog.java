@@ -1,9 +1,9 @@
 package io.biplane.junit.sim;
 
 import io.biplane.checker.history.Visible;
-import io.biplane.jdbc.tap.ConnectionLog;
-import io.biplane.jdbc.tap.LoggedStatement;
 import io.biplane.testbed.result.FaultWindow;
+import io.biplane.testbed.tap.ConnectionLog;
+import io.biplane.testbed.tap.LoggedStatement;
 
 import org.jspecify.annotations.NullMarked;
 

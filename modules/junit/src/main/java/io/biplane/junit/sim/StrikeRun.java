@@ -1,14 +1,14 @@
 package io.biplane.junit.sim;
 
-import io.biplane.jdbc.strike.Observation;
-import io.biplane.jdbc.strike.Point;
-import io.biplane.jdbc.strike.Recording;
-import io.biplane.jdbc.strike.Sequences;
-import io.biplane.jdbc.strike.StrikeRules;
 import io.biplane.jdbc.thread.RunEnded;
 import io.biplane.junit.instance.TestBody;
 import io.biplane.junit.instance.TestMistake;
 import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.testbed.strike.Observation;
+import io.biplane.testbed.strike.Point;
+import io.biplane.testbed.strike.Recording;
+import io.biplane.testbed.strike.Sequences;
+import io.biplane.testbed.strike.StrikeRules;
 
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;

@@ -11,6 +11,7 @@ import io.biplane.node.change.NodeChange;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
+import io.biplane.testbed.tap.Taps;
 
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,7 @@ public final class Border {
     private final Simulation simulation;
     private final SimClusters clusters;
     private final Function<SimCluster, String> homes;
+    private final Optional<Taps> taps;
 
     /** The actor systems that carry connections, by the names of their machines. */
     private final Map<String, ActorSystem<Outside.Command>> carriers = new TreeMap<>();
@@ -48,8 +50,14 @@ public final class Border {
      *
      * @param link from and to all other machines
      * @param homes the virtual cluster whose health a cluster's load balancer asks for
+     * @param taps follow all connections; empty if the clients pass their bytes through taps
      */
-    public Border(SimClusters clusters, LinkSpec link, Function<SimCluster, String> homes) {
+    public Border(
+            SimClusters clusters,
+            LinkSpec link,
+            Function<SimCluster, String> homes,
+            Optional<Taps> taps) {
+        this.taps = taps;
         this.clusters = clusters;
         this.homes = homes;
         this.simulation = clusters.all().get(0).simulation();
@@ -93,8 +101,8 @@ public final class Border {
                             homes.apply(cluster),
                             nearest.apply(cluster)));
         }
-        ActorSystem<Outside.Command> system =
-                host.boot(services -> Outside.create(services, simulation.egress(), backends));
+        ActorSystem<Outside.Command> system = host.boot(
+                services -> Outside.create(services, simulation.egress(), backends, taps));
         carriers.put(host.name(), system);
         simulation
                 .inbox()

@@ -12,9 +12,13 @@ import io.biplane.kernel.host.HostServices;
 import io.biplane.kernel.host.Transport;
 import io.biplane.kernel.trace.TraceName;
 import io.biplane.sql.ast.TenantSpec;
+import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.port.PortProtocol;
 import io.biplane.testbed.client.LoadBalancer;
+import io.biplane.testbed.tap.Tap;
+import io.biplane.testbed.tap.Taps;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +56,7 @@ final class Outside extends AbstractBehavior<Outside.Command> {
 
     private final ActorRef<PortProtocol.Event> events;
     private final ActorRef<LoadBalancer.Picked> picks;
+    private final Optional<Taps> taps;
     private final Map<Long, Line> lines = new TreeMap<>();
 
     /** What this machine takes. */
@@ -104,7 +109,12 @@ final class Outside extends AbstractBehavior<Outside.Command> {
         /** Whether the client has closed its socket; it gets no more output. */
         private boolean isHungUp;
 
-        Line(String node) {
+        private final Optional<Tap> tap;
+        private final WindowCredit toServer = new WindowCredit();
+        private final WindowCredit toClient = new WindowCredit();
+
+        Line(String node, Optional<Tap> tap) {
+            this.tap = tap;
             this.port = node;
             this.node = Optional.of(node).filter(name -> !Border.isBalancer(name));
             this.triesLeft = this.node.isPresent() ? 0 : BALANCER_TRIES;
@@ -120,8 +130,10 @@ final class Outside extends AbstractBehavior<Outside.Command> {
             ActorContext<Command> context,
             HostServices services,
             Egress egress,
-            Map<String, Backend> backends) {
+            Map<String, Backend> backends,
+            Optional<Taps> taps) {
         super(context);
+        this.taps = taps;
         this.services = services;
         this.egress = egress;
         this.backends = backends;
@@ -132,8 +144,11 @@ final class Outside extends AbstractBehavior<Outside.Command> {
     }
 
     static Behavior<Command> create(
-            HostServices services, Egress egress, Map<String, Backend> backends) {
-        return Behaviors.setup(context -> new Outside(context, services, egress, backends));
+            HostServices services,
+            Egress egress,
+            Map<String, Backend> backends,
+            Optional<Taps> taps) {
+        return Behaviors.setup(context -> new Outside(context, services, egress, backends, taps));
     }
 
     @Override
@@ -153,7 +168,12 @@ final class Outside extends AbstractBehavior<Outside.Command> {
 
     private Behavior<Command> onConnected(BorderInput.Connected connected) {
         long connection = connected.connection();
-        lines.put(connection, new Line(connected.node()));
+        lines.put(
+                connection,
+                new Line(
+                        connected.node(),
+                        taps.map(all -> all.open(
+                                connection, connected.node(), null, () -> reset(connection)))));
         pass(new PortProtocol.Open(connection, connected.isLocal(), connected.secrets(), events));
         if (Border.isBalancer(connected.node())) {
             choose(connection, "");
@@ -203,12 +223,46 @@ final class Outside extends AbstractBehavior<Outside.Command> {
     }
 
     private Behavior<Command> onReceived(BorderInput.Received received) {
-        pass(new PortProtocol.Received(received.connection(), received.bytes()));
+        long connection = received.connection();
+        Line line = lines.get(connection);
+        if (line == null || line.tap.isEmpty()) {
+            pass(new PortProtocol.Received(connection, received.bytes()));
+            return this;
+        }
+        try {
+            byte[] bytes = line.tap.get().fromClient(received.bytes().array());
+            taken(connection, line.toServer.passed(received.bytes().array().length, bytes.length));
+            if (bytes.length > 0) {
+                pass(new PortProtocol.Received(connection, Bytes.wrap(bytes)));
+            }
+        } catch (IOException ofAFault) {
+            // The tap has reset the connection.
+        }
         return this;
     }
 
+    private void taken(long connection, int count) {
+        if (count > 0) {
+            egress.send(Border.CHANNEL, new BorderOutput.Taken(connection, count));
+        }
+    }
+
+    private void read(long connection, int count) {
+        if (count > 0) {
+            pass(new PortProtocol.Read(connection, count));
+        }
+    }
+
+    private void reset(long connection) {
+        pass(new PortProtocol.HungUp(connection));
+        close(connection, true);
+    }
+
     private Behavior<Command> onRead(BorderInput.Read read) {
-        pass(new PortProtocol.Read(read.connection(), read.count()));
+        Line line = lines.get(read.connection());
+        if (line != null) {
+            read(read.connection(), line.toClient.reported(read.count()));
+        }
         return this;
     }
 
@@ -217,6 +271,9 @@ final class Outside extends AbstractBehavior<Outside.Command> {
         long connection = hungUp.connection();
         pass(new PortProtocol.HungUp(connection));
         Line line = lines.get(connection);
+        if (line != null) {
+            line.tap.ifPresent(Tap::close);
+        }
         if (line != null && line.isUndelivered()) {
             line.isHungUp = true;
             getContext().scheduleOnce(LINGER, getContext().getSelf(), new Lingered(connection));
@@ -255,13 +312,28 @@ final class Outside extends AbstractBehavior<Outside.Command> {
         line.triesLeft = 0;
         line.unanswered.clear();
         if (event instanceof PortProtocol.Sent sent) {
-            egress.send(Border.CHANNEL, new BorderOutput.Sent(sent.connection(), sent.bytes()));
+            onSent(line, sent);
         } else if (event instanceof PortProtocol.Taken taken) {
-            egress.send(Border.CHANNEL, new BorderOutput.Taken(taken.connection(), taken.count()));
+            taken(taken.connection(), line.toServer.reported(taken.count()));
         } else if (event instanceof PortProtocol.Ended ended) {
             close(ended.connection(), false);
         }
         return this;
+    }
+
+    private void onSent(Line line, PortProtocol.Sent sent) {
+        byte[] all = sent.bytes().array();
+        try {
+            byte[] bytes = line.tap.isEmpty() ? all : line.tap.get().fromServer(all);
+            read(sent.connection(), line.toClient.passed(all.length, bytes.length));
+            if (bytes.length > 0) {
+                egress.send(
+                        Border.CHANNEL,
+                        new BorderOutput.Sent(sent.connection(), Bytes.wrap(bytes)));
+            }
+        } catch (IOException ofAFault) {
+            // The tap has reset the connection.
+        }
     }
 
     /**
@@ -289,6 +361,10 @@ final class Outside extends AbstractBehavior<Outside.Command> {
     private void close(long connection, boolean isReset) {
         Line line = lines.remove(connection);
         if (line != null && !line.isHungUp) {
+            line.tap.ifPresent(tap -> {
+                tap.interrupted(isReset ? "Connection reset" : "closed by the server");
+                tap.close();
+            });
             egress.send(Border.CHANNEL, new BorderOutput.Closed(connection, isReset));
         }
     }

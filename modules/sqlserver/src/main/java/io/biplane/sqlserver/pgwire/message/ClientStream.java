@@ -88,6 +88,10 @@ public final class ClientStream {
         return Arrays.copyOfRange(waiting.array(), waiting.position(), waiting.limit());
     }
 
+    public int waitingCount() {
+        return waiting.remaining();
+    }
+
     /** Like {@link #next}, but also for a server's messages, which have the same framing. */
     public Optional<Frame> nextOfAnyType() {
         if (!isHeaderThere()) {
