@@ -40,6 +40,8 @@ import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.sqlserver.control.AuthenticationRules;
+import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.result.Outcome;
 
 import org.opentest4j.TestAbortedException;
@@ -426,6 +428,14 @@ final class Trial {
         @Override
         public boolean startsAtMidnight() {
             return plan.test().isApplication();
+        }
+
+        /** An application connects without TLS, as only an insecure cluster allows. */
+        @Override
+        public void beforeBoot(SimCluster cluster) {
+            if (plan.test().isApplication()) {
+                cluster.preset(AuthenticationRules.SETTING.name(), AuthenticationRules.INSECURE);
+            }
         }
 
         @Override

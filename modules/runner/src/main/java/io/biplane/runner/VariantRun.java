@@ -217,6 +217,7 @@ final class VariantRun implements AutoCloseable {
     }
 
     private VariantResult setUpAndRun(Driver driver) {
+        world.clusters().all().forEach(driver::beforeBoot);
         try {
             world.setUp(() -> {
                 observer.booted(scenario);

@@ -233,9 +233,11 @@ class SettingEffectsTest {
     void users_are_read_once_or_for_each_client(String isCached, int reads) {
         try (TestCluster test = TestCluster.up(
                 three(main().with("server.authentication_cache.enabled", isCached)))) {
+            test.sql("main", "CREATE USER ann WITH PASSWORD 'x'");
+            test.runFor(1);
             test.changes.clear();
             for (int i = 1; i <= 3; i++) {
-                test.client("c" + i).connect("n1", "main");
+                test.client("c" + i).connect("n1", "main", "ann", "x");
             }
             assertThat(test.changes("kv.cache_miss"))
                     .filteredOn(line -> line.contains("kind=users"))

@@ -1,7 +1,7 @@
 package io.biplane.jdbc.socket;
 
-/** The database and the credentials that an application's data source names. */
-public record Login(String database, String user, String password) {
+/** The database and the user that an application's data source names. */
+public record Login(String database, String user) {
     @Override
     public String toString() {
         return user + "@" + database;

@@ -16,9 +16,6 @@ public final class Redirect {
     /** The host of a redirected connection, whose database and user are created on first use. */
     static final String HOST = "redirected.invalid";
 
-    /** For a user whose data source has none, since only {@code root} logs in without one. */
-    private static final String PASSWORD = "biplane";
-
     private Redirect() {}
 
     /**
@@ -51,9 +48,6 @@ public final class Redirect {
             return given;
         }
         given.putIfAbsent("user", "root");
-        if (given.getProperty("password", "").isEmpty()) {
-            given.setProperty("password", PASSWORD);
-        }
         return given;
     }
 

@@ -36,8 +36,7 @@ public final class SimSocketFactory extends SocketFactory {
         this.login = Redirect.HOST.equals(properties.getProperty("PGHOST"))
                 ? new Login(
                         properties.getProperty("PGDBNAME", "defaultdb"),
-                        properties.getProperty("user", "root"),
-                        properties.getProperty("password", ""))
+                        properties.getProperty("user", "root"))
                 : null;
     }
 

@@ -35,7 +35,7 @@ final class Logins {
             }
             String user = login.user().toLowerCase(Locale.ROOT);
             if (!users.contains(user)) {
-                create(sql, user, login.password());
+                create(sql, user);
                 users.add(user);
             }
         } catch (AssertionError failed) {
@@ -43,13 +43,12 @@ final class Logins {
         }
     }
 
-    private void create(Sql sql, String user, String password) {
+    private void create(Sql sql, String user) {
         boolean exists =
                 sql.query("SHOW USERS").stream().anyMatch(row -> user.equals(row.getFirst()));
         if (!existed.computeIfAbsent(user, _ -> exists)) {
             String name = PostgresKeywords.quoted(user);
-            sql.execute("CREATE USER IF NOT EXISTS " + name + " WITH PASSWORD '"
-                    + password.replace("'", "''") + "'");
+            sql.execute("CREATE USER IF NOT EXISTS " + name);
             sql.execute("GRANT admin TO " + name);
         }
     }

@@ -1,5 +1,7 @@
 package io.biplane.runner.driven;
 
+import io.biplane.testbed.cluster.SimCluster;
+
 /** Leads a run from its zero to its end. */
 @FunctionalInterface
 public interface Driver {
@@ -19,4 +21,7 @@ public interface Driver {
     default boolean startsAtMidnight() {
         return false;
     }
+
+    /** Prepares a cluster before it boots. */
+    default void beforeBoot(SimCluster cluster) {}
 }

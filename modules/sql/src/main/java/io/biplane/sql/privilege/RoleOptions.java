@@ -79,10 +79,6 @@ public record RoleOptions(SortedMap<String, String> values) {
         return PrivilegeSet.of(FLAGS.stream().filter(values::containsKey).toList(), false);
     }
 
-    public boolean restrictsLogins() {
-        return values.containsKey(VALID_UNTIL) || values.containsKey(NO_SQL_LOGIN);
-    }
-
     /** Whether a correct password lets the user in. */
     public boolean allowsLogin(long wallNanos) {
         return !values.containsKey(NO_SQL_LOGIN) && !isPasswordExpired(wallNanos);

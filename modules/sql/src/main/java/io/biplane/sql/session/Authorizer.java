@@ -70,6 +70,10 @@ final class Authorizer {
         }
     }
 
+    void know(Principal own) {
+        cached = Optional.of(own);
+    }
+
     /** Root passes every check, and nothing is read for it. */
     boolean isRoot() {
         return isRoot;

@@ -68,6 +68,11 @@ final class QueryRunner {
     private final StatementBounds bounds;
     private final SessionContext view;
 
+    /**
+     * Functions of the catalog name roles as the server has last read them, which no login does.
+     */
+    private boolean hasReadUsers;
+
     QueryRunner(
             TenantSql server,
             SessionPorts ports,
@@ -372,8 +377,10 @@ final class QueryRunner {
 
     /** Reads the system tables of the plan whose rows are stored in the cluster. */
     private Promise<Unit> fetch(PhysicalPlan plan, CatalogSnapshot catalog) {
-        Promise<?> users = plan.tables().contains(CatalogTables.users())
-                ? bounds.cancellation().orCancelled(controlPlane.users())
+        Promise<?> users = !hasReadUsers || plan.tables().contains(CatalogTables.users())
+                ? bounds.cancellation()
+                        .orCancelled(controlPlane.users())
+                        .then(_ -> hasReadUsers = true)
                 : Promise.done();
         return users.flatMap(known -> fetch(
                         plan, CatalogTables.jobs(), () -> controlPlane.jobs().jobs()))

@@ -26,6 +26,7 @@ import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.parse.ParsedStatement;
 import io.biplane.sql.parse.SqlScript;
 import io.biplane.sql.pgcatalog.SessionFacts;
+import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.types.SqlType;
 import io.biplane.sql.types.style.TextStyle;
 import io.biplane.sql.variable.SessionDefaults;
@@ -404,6 +405,12 @@ public final class SqlSession {
     public void setVariable(String name, String value) {
         variables.setDefault(new Name(name, 0), value);
         loginDefaults.onOption(name);
+    }
+
+    /** Takes the roles that the login has found, so that the first statement need not read them. */
+    public void knowRoles(Principal user) {
+        variables.userIsAdmin(user.isAdmin());
+        authorizer.know(user);
     }
 
     /**

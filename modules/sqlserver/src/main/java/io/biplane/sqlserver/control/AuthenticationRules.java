@@ -27,6 +27,9 @@ public final class AuthenticationRules {
     public static final Setting<String> SETTING = Setting.text(
             "server.host_based_authentication.configuration", SettingScope.APPLICATION);
 
+    /** The rules of an insecure cluster, which asks nobody for a password. */
+    public static final String INSECURE = "host all all all trust; local all all trust";
+
     private static final int CELLS_MIN = 4;
 
     private static final List<String> TYPES = List.of("local", "host", "hostssl", "hostnossl");
@@ -83,13 +86,17 @@ public final class AuthenticationRules {
             String name,
             boolean isLocal,
             long wallNanos) {
-        UserRecord user = users.get(name);
-        if (user == null
-                || !user.canLogin()
-                || user.options().values().containsKey(RoleOptions.NO_SQL_LOGIN)) {
+        return Optional.ofNullable(users.get(name))
+                .flatMap(user -> verifier(settings, user, isLocal, wallNanos));
+    }
+
+    /** The same for a user who exists. */
+    public static Optional<String> verifier(
+            SettingsSnapshot settings, UserRecord user, boolean isLocal, long wallNanos) {
+        if (!user.canLogin() || user.options().values().containsKey(RoleOptions.NO_SQL_LOGIN)) {
             return Optional.empty();
         }
-        Method method = of(SETTING.in(settings), name, isLocal);
+        Method method = of(SETTING.in(settings), user.name(), isLocal);
         if (method == Method.TRUST
                 || method == Method.AS_STORED && user.credential().equals(UserRecord.TRUSTED)) {
             return Optional.of("");

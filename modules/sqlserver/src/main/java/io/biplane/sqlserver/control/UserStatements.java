@@ -77,7 +77,8 @@ final class UserStatements {
             case UserStatement.CreateUser create ->
                 change(context, (rows, stored) -> create(context, rows, stored, create));
             case UserStatement.AlterUser alter ->
-                change(context, (rows, stored) -> alter(context, rows, stored, alter));
+                change(context, (rows, stored) -> alter(context, rows, stored, alter))
+                        .andThen(() -> awaitServers(context));
             // Servers learn from their next read that the user's sessions have to end.
             case UserStatement.DropUser drop ->
                 change(
@@ -184,11 +185,7 @@ final class UserStatements {
                 Long.toHexString(context.server().services().random("user-ids").nextLong());
         UserRow row = new UserRow(credential(context, create.options(), plain), id)
                 .with(RoleOptions.NONE.after(create.options().others()));
-        put(
-                context,
-                rows,
-                name.text(),
-                stored.everyone().defaults().entries().isEmpty() ? row : row.revised());
+        put(context, rows, name.text(), row);
     }
 
     private static void alterDefault(
@@ -219,7 +216,7 @@ final class UserStatements {
                 .map(value -> others.with(new SessionDefaults.Entry(
                         alter.databaseId(), variable.orElseThrow(), value)))
                 .orElse(others);
-        // The revision makes logins read the defaults.
+        // The revision evicts the cached defaults.
         revise(context, rows, stored, List.of(role));
         put(context, rows, role.text(), row.with(next).revised());
     }
@@ -344,7 +341,9 @@ final class UserStatements {
         }
     }
 
-    /** Marks the rows of those users and of their members, who may lose roles. Root needs none. */
+    /**
+     * Marks the rows of those users and of their members, whose roles may change. Root needs none.
+     */
     private static void revise(
             ControlContext context,
             KvTransaction rows,
@@ -364,9 +363,7 @@ final class UserStatements {
             UserDirectory.Stored stored,
             UserStatement.ChangeMembers change) {
         TreeMap<String, UserRecord> users = stored.users();
-        if (!change.isGrant()) {
-            revise(context, rows, stored, change.members());
-        }
+        revise(context, rows, stored, change.members());
         TenantId tenant = context.server().tenant();
         for (Name role : change.roles()) {
             find(users, role, false);

@@ -60,6 +60,29 @@ public record UserRecord(
                 RoleOptions.NONE);
     }
 
+    /** Root, who has no session defaults and needs no privileges. */
+    public static UserRecord root(UserRow row) {
+        List<String> roles = List.of(ADMIN);
+        return new UserRecord(
+                ROOT,
+                row.id(),
+                row.credential(),
+                roles,
+                roles,
+                PrivilegeSet.NONE,
+                0,
+                SessionDefaults.NONE,
+                row.options());
+    }
+
+    /** Whether a login by that row would find this. Its revision stands for roles and defaults. */
+    public boolean isOf(UserRow row) {
+        return id.equals(row.id())
+                && revision == row.revision()
+                && credential.equals(row.credential())
+                && options.equals(row.options());
+    }
+
     public boolean canLogin() {
         return !credential.startsWith(NO_LOGIN);
     }

@@ -12,8 +12,8 @@ import java.util.List;
  * The value of a row of {@code system.users}. The first fields are those of {@link UserRecord}.
  *
  * @param privileges the system privileges granted to the user itself
- * @param revision grows when the user loses a role, so that servers that poll the row drop the
- *     roles that they have cached. It is above 0 if session defaults may apply to the user
+ * @param revision grows when the roles or the session defaults of the user change, so that servers
+ *     that poll the row drop what they have cached
  * @param defaults its own; in the row of public, those of all users
  */
 @NullMarked
@@ -40,14 +40,7 @@ public record UserRow(
     }
 
     public UserRow with(RoleOptions next) {
-        // A revision makes logins read more than the cached credential.
-        return new UserRow(
-                credential,
-                id,
-                privileges,
-                revision + (next.restrictsLogins() ? 1 : 0),
-                defaults,
-                next);
+        return new UserRow(credential, id, privileges, revision, defaults, next);
     }
 
     public UserRow withCredential(String next) {

@@ -26,6 +26,7 @@ import io.biplane.sql.ast.StatusStatement;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.WorkCounters;
+import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.protocol.ProtocolSession;
 import io.biplane.sql.session.SessionPorts;
 import io.biplane.sql.session.SessionState;
@@ -103,7 +104,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
      */
     public record Client(
             String name,
-            String user,
+            Principal user,
             SessionDefaults defaults,
             Function<KvPort, Promise<Long>> userCheck,
             ActorRef<SessionProtocol.Event> events,
@@ -145,7 +146,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
                 statement -> services().reached(SqlStage.COORDINATE, question, statement)));
         this.sleeps = Timers.of(timers, SessionProtocol.Wake::new);
         ControlContext control =
-                ControlContext.of(client.user(), kv, coordinator, setup.server(), sleeps);
+                ControlContext.of(client.user().name(), kv, coordinator, setup.server(), sleeps);
         this.turns = new SessionTurns(services(), setup.costs(), context.getSelf(), sleeps);
         NodeControlPlane plane = new NodeControlPlane(
                 control,
@@ -156,8 +157,8 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
                                 SqlStage.WAIT_FOR_SCHEMA_CHANGE,
                                 statement,
                                 setup.server().name())));
-        this.session =
-                setup.sql().openSession(client.user(), new SessionPorts(kv, flows, plane, turns));
+        this.session = setup.sql()
+                .openSession(client.user().name(), new SessionPorts(kv, flows, plane, turns));
         this.protocol = new ProtocolSession(session);
         SettingsSnapshot settings = setup.server().settings();
         session.setVariable("distsql", DISTSQL.in(settings));
@@ -216,6 +217,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
         services().emit(new SqlServerChange.SessionOpened(setup.server().name(), client.name()));
         log.onConnected(client.activity());
         client.activity().onOpened(session);
+        session.knowRoles(client.user());
         session.logIn(
                 client.defaults(),
                 client.activity().id(),

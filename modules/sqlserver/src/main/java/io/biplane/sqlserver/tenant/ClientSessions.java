@@ -3,14 +3,16 @@ package io.biplane.sqlserver.tenant;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
+import io.biplane.base.async.Sleeper;
 import io.biplane.kernel.host.Transport;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.ast.StatusStatement;
 import io.biplane.sql.error.SqlError;
+import io.biplane.sql.error.SqlState;
 import io.biplane.sql.user.ScramVerifier;
-import io.biplane.sql.variable.SessionDefaults;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.connect.ConnectProtocol;
 import io.biplane.sqlserver.control.AuthenticationRules;
@@ -25,16 +27,15 @@ import io.biplane.sqlserver.status.StatusRequest;
 import io.biplane.sqlserver.system.UserDirectory;
 import io.biplane.sqlserver.transaction.KvPort;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * The clients of a tenant server: proves who they are, opens their sessions and knows those that
@@ -51,7 +52,12 @@ final class ClientSessions {
     private static final Setting<Boolean> CACHES_USERS =
             Setting.bool("server.authentication_cache.enabled", SettingScope.APPLICATION);
 
+    /** Zero for no limit. */
+    private static final Setting<Duration> LOGIN_TIMEOUT =
+            Setting.duration("server.user_login.timeout", SettingScope.APPLICATION);
+
     private final ActorContext<TenantServerProtocol.Command> context;
+    private final Sleeper sleeper;
     private final TenantServerSetup setup;
     private final ServerState state;
     private final KvPort kv;
@@ -73,7 +79,9 @@ final class ClientSessions {
             ServerState state,
             KvPort kv,
             SessionSetup sessionSetup,
+            Sleeper sleeper,
             BooleanSupplier isRefusing) {
+        this.sleeper = sleeper;
         this.isRefusing = isRefusing;
         this.context = context;
         this.setup = setup;
@@ -145,64 +153,95 @@ final class ClientSessions {
         }
         switch (request) {
             case ConnectProtocol.Connect connect ->
-                afterRead(connect, verifier(connect.user()), verifier -> admit(connect, verifier));
-            case ConnectProtocol.Identify(var _, String user, boolean isLocal, var replyTo) ->
-                withUsers(request, users -> replyTo.tell(asked(users, user, isLocal)));
-            case ConnectProtocol.Admit admit -> admitProven(admit);
+                withUser(connect, connect.user(), user -> admit(connect, user));
+            case ConnectProtocol.Identify identify ->
+                withUser(request, identify.user(), user -> identify(identify, user));
+            case ConnectProtocol.Admit admit ->
+                withUser(admit, admit.connect().user(), user -> admitProven(admit, user));
         }
     }
 
-    /** Goes on with what was read, or refuses. Until then {@link #reset} refuses the request. */
-    private <T> void afterRead(
-            ConnectProtocol.ToServer request, Promise<T> read, Consumer<? super T> next) {
+    /**
+     * Goes on with a user, who is empty if there is none of that name. One that is not cached is
+     * read, and until then {@link #reset} refuses the request.
+     */
+    private void withUser(
+            ConnectProtocol.ToServer request, String name, Consumer<Optional<UserRecord>> next) {
+        boolean mayBeCached = CACHES_USERS.in(state.settings())
+                && sessionSetup.kv().leases().held().isPresent();
+        Optional<UserRecord> cached = state.users().find(name, mayBeCached);
+        if (cached.isPresent()) {
+            next.accept(cached);
+            return;
+        }
+        setup.services().emit(new SqlServerChange.UserCacheMissed(state.name()));
         pending.add(request);
-        read.onComplete(outcome -> {
-            pending.remove(request);
+        inTime(state.users().load(name, UserDirectory.refresh(state, kv))).onComplete(outcome -> {
+            if (!pending.remove(request)) {
+                return;
+            }
             switch (outcome) {
-                case Promise.Success<T>(T value) -> next.accept(value);
-                case Promise.Failure<T>(var error) ->
+                case Promise.Success<Optional<UserRecord>>(var user) -> next.accept(user);
+                case Promise.Failure<Optional<UserRecord>>(var error) ->
                     refuse(request, SqlError.from(error).code(), error.message());
             }
         });
     }
 
-    /** Goes on with the users as they are now; refuses if they cannot be read. */
-    private void withUsers(
-            ConnectProtocol.ToServer request, Consumer<Map<String, UserRecord>> next) {
-        afterRead(request, UserDirectory.refresh(state, kv), next);
+    private <T> Promise<T> inTime(Promise<T> read) {
+        Duration limit = LOGIN_TIMEOUT.in(state.settings());
+        return limit.isPositive()
+                ? Async.within(
+                        limit,
+                        sleeper,
+                        read,
+                        () -> SqlError.of(
+                                SqlState.INVALID_AUTHORIZATION,
+                                "internal error while retrieving user account: the system tables did not answer within "
+                                        + LOGIN_TIMEOUT.name()))
+                : read;
+    }
+
+    private void identify(ConnectProtocol.Identify request, Optional<UserRecord> user) {
+        Optional<String> verifier = verifier(user, request.isLocal());
+        if (verifier.isEmpty()
+                && AuthenticationRules.of(
+                                AuthenticationRules.SETTING.in(state.settings()),
+                                request.user(),
+                                request.isLocal())
+                        == AuthenticationRules.Method.TRUST) {
+            refuseUnproven(request, request.user());
+        } else {
+            request.replyTo()
+                    .tell(new ConnectProtocol.Identified(
+                            state.tenant(), verifier.orElseGet(() -> nobody(request.user()))));
+        }
     }
 
     /**
      * A client may take its time over its proof. Meanwhile its user may have gone, and the name
      * that it asked for may lead to another virtual cluster.
      */
-    private void admitProven(ConnectProtocol.Admit admit) {
-        Predicate<Map<String, UserRecord>> holds = users ->
-                asked(users, admit.connect().user(), admit.isLocal()).equals(admit.proven());
-        if (holds.test(state.users().directory())) {
-            open(admit, state.users().directory());
-            return;
+    private void admitProven(ConnectProtocol.Admit admit, Optional<UserRecord> user) {
+        if (admit.proven().tenant().equals(state.tenant())
+                && verifier(user, admit.isLocal())
+                        .equals(Optional.of(admit.proven().verifier()))) {
+            open(
+                    admit.connect(),
+                    user.orElseThrow(),
+                    transport -> transport.probe(admit.clientHost()));
+        } else {
+            refuseUnproven(admit, admit.connect().user());
         }
-        // A server that has started since may not know its users yet.
-        withUsers(admit, users -> {
-            if (holds.test(users)) {
-                open(admit, users);
-            } else {
-                refuseUnproven(admit.connect());
-            }
-        });
     }
 
-    private static void refuseUnproven(ConnectProtocol.Connect connect) {
-        refuse(connect, "28P01", "password authentication failed for user " + connect.user());
+    private static void refuseUnproven(ConnectProtocol.ToServer request, String user) {
+        refuse(request, "28P01", "password authentication failed for user " + user);
     }
 
-    private ConnectProtocol.Identified asked(
-            Map<String, UserRecord> users, String name, boolean isLocal) {
-        String asked = AuthenticationRules.verifier(
-                        state.settings(), users, name, isLocal, setup.services().wallNanos())
-                .orElseGet(() -> nobody(name));
-        return new ConnectProtocol.Identified(state.tenant(), asked);
+    private Optional<String> verifier(Optional<UserRecord> user, boolean isLocal) {
+        return user.flatMap(found -> AuthenticationRules.verifier(
+                state.settings(), found, isLocal, setup.services().wallNanos()));
     }
 
     /**
@@ -213,42 +252,21 @@ final class ClientSessions {
         return ScramVerifier.ofNobody(state.name() + "/" + user).toString();
     }
 
-    /** What proves the user; empty when there is no such user. Read once, then cached. */
-    private Promise<Optional<String>> verifier(String user) {
-        Optional<Optional<String>> known =
-                CACHES_USERS.in(state.settings()) ? state.users().find(user) : Optional.empty();
-        if (known.isPresent()) {
-            return Promise.ready(known.get());
-        }
-        setup.services().emit(new SqlServerChange.UserCacheMissed(state.name()));
-        return state.users().load(kv, user);
-    }
-
-    private void admit(ConnectProtocol.Connect connect, Optional<String> verifier) {
-        boolean isProven = verifier.isPresent()
-                && (verifier.get().isEmpty()
-                        || ScramVerifier.parse(verifier.get())
+    private void admit(ConnectProtocol.Connect connect, Optional<UserRecord> user) {
+        Optional<UserRecord> proven = user.filter(
+                        found -> found.options().allowsLogin(setup.services().wallNanos()))
+                .filter(found -> found.credential().isEmpty()
+                        || ScramVerifier.parse(found.credential())
                                 .filter(known -> known.matches(connect.password()))
                                 .isPresent());
-        if (!isProven) {
-            refuseUnproven(connect);
+        if (proven.isEmpty()) {
+            refuseUnproven(connect, connect.user());
             return;
         }
         if (!connect.password().isEmpty()) {
             setup.services().charge(setup.costs().login().passwordNanos());
         }
-        if (state.users().mayHaveDefaults(connect.user())) {
-            withUsers(connect, users -> {
-                UserRecord user = users.get(connect.user());
-                if (user == null || user.options().allowsLogin(setup.services().wallNanos())) {
-                    open(connect, users);
-                } else {
-                    refuseUnproven(connect);
-                }
-            });
-        } else {
-            open(connect, new TreeMap<>());
-        }
+        open(connect, proven.get(), transport -> transport.probe(connect.events()));
     }
 
     private boolean isTurnedAway(ConnectProtocol.ToServer request) {
@@ -259,18 +277,9 @@ final class ClientSessions {
         return isDraining;
     }
 
-    private void open(ConnectProtocol.Admit admit, Map<String, UserRecord> users) {
-        open(admit.connect(), users, transport -> transport.probe(admit.clientHost()));
-    }
-
-    private void open(ConnectProtocol.Connect connect, Map<String, UserRecord> users) {
-        open(connect, users, transport -> transport.probe(connect.events()));
-    }
-
-    /** @param users empty if the login has not read them */
     private void open(
             ConnectProtocol.Connect connect,
-            Map<String, UserRecord> users,
+            UserRecord user,
             Function<Transport, OptionalLong> probe) {
         // A drain may have told its sessions while the user was read; it would not tell this one.
         if (isTurnedAway(connect)) {
@@ -285,16 +294,15 @@ final class ClientSessions {
                             "the maximum number of allowed connections is " + connectionsMax));
             return;
         }
-        Optional<UserRecord> user = Optional.ofNullable(users.get(connect.user()));
         long id = ++lastId;
         SessionActivity activity = new SessionActivity(
                 setup.services(), setup.node(), id, connect.user(), connect.clientName());
         activities.put(id, activity);
         SessionActor.Client client = new SessionActor.Client(
                 connect.clientName(),
-                connect.user(),
-                user.map(UserRecord::defaults).orElse(SessionDefaults.NONE),
-                sessionUsers.opened(id, connect.user(), user.map(UserRecord::id)),
+                user.principal(),
+                user.defaults(),
+                sessionUsers.opened(id, user),
                 connect.events(),
                 session -> connect.replyTo()
                         .tell(new ConnectProtocol.Connected(

@@ -70,7 +70,7 @@ final class ServerState implements ServerView {
         this.record = record;
         this.catalogStore = new CatalogStore(TenantKeys.prefix(record.id()));
         this.ids = new UniqueIds(setup);
-        this.users = new Users(record.id());
+        this.users = new Users();
         this.known = knownOf(OwnRows.NONE, overrides);
         this.live = new LiveSettings(known.settings());
     }

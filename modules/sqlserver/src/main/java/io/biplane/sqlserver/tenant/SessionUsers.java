@@ -44,26 +44,24 @@ final class SessionUsers {
 
     private final class Login {
         private final String user;
-        private Status status = Status.UNCONFIRMED;
-
-        /** Empty until the first read, if the login did not read the id. */
-        private Optional<String> id;
+        private final String id;
+        private Status status;
 
         /** The highest revision of the user's row that has been read. */
         private long revision;
 
-        Login(String user, Optional<String> id) {
-            this.user = user;
-            this.id = id;
+        Login(UserRecord found) {
+            this.user = found.name();
+            this.id = found.id();
+            this.revision = found.revision();
+            this.status = cache.has(found) ? Status.CONFIRMED : Status.UNCONFIRMED;
         }
 
         /** Whether the row is that of this session's user, and not of a later one of its name. */
         boolean isIn(KvResponse response) {
             Optional<UserRow> row = row(response);
             revision = Math.max(revision, row.map(UserRow::revision).orElse(0L));
-            Optional<String> found = row.map(UserRow::id);
-            id = id.or(() -> found);
-            return found.isPresent() && found.equals(id);
+            return row.filter(found -> found.id().equals(id)).isPresent();
         }
 
         Promise<Long> check(KvPort kv) {
@@ -89,7 +87,7 @@ final class SessionUsers {
     final class Poll {
         private final List<Login> covered = List.copyOf(logins.values());
         private final List<String> users = Stream.concat(
-                        covered.stream().map(login -> login.user), cache.cached().stream())
+                        covered.stream().map(login -> login.user), cache.polled().stream())
                 .distinct()
                 .toList();
 
@@ -100,9 +98,16 @@ final class SessionUsers {
         /** @param responses to {@link #requests}, in their order */
         void onRead(List<KvResponse> responses) {
             for (int i = 0; i < users.size(); i++) {
-                Optional<UserRow> row = row(responses.get(i));
-                cache.evictUnless(users.get(i), row.map(UserRow::credential));
-                cache.onRevision(users.get(i), row.map(UserRow::revision).orElse(0L));
+                cache.onPolled(users.get(i), row(responses.get(i)));
+            }
+            // A session that has begun since, from the cache, may be of a later user.
+            for (Login login : logins.values()) {
+                int index = users.indexOf(login.user);
+                if (login.status == Status.CONFIRMED
+                        && index >= 0
+                        && !login.isIn(responses.get(index))) {
+                    login.status = Status.UNCONFIRMED;
+                }
             }
             for (Login login : covered) {
                 if (login.status != Status.DROPPED) {
@@ -123,11 +128,11 @@ final class SessionUsers {
      * Registers a session. Returns its check, which gives the revision of the user's row, or fails
      * with 28000 once the user is dropped.
      */
-    Function<KvPort, Promise<Long>> opened(long session, String user, Optional<String> id) {
-        if (user.equals(UserRecord.ROOT)) {
+    Function<KvPort, Promise<Long>> opened(long session, UserRecord user) {
+        if (user.name().equals(UserRecord.ROOT)) {
             return kv -> Promise.ready(0L);
         }
-        Login login = new Login(user, id);
+        Login login = new Login(user);
         logins.put(session, login);
         return login::check;
     }

@@ -194,7 +194,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         this.statistics = new StatisticsFlush(setup, state, kv, sql.statistics());
         this.drainer = new ServerDrainer(setup, state, instance, new DrainHands());
         this.sessions = new ClientSessions(
-                context, setup, state, kv, sessionSetup, drainer::refusesConnections);
+                context, setup, state, kv, sessionSetup, sleeps, drainer::refusesConnections);
     }
 
     private Promise<BatchReply> renewInstance(KvPort port) {
@@ -271,8 +271,8 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
             int ownCount = requests.size();
             SessionUsers.Poll users = sessions.pollUsers();
             requests.addAll(users.requests());
-            if (isReader || requests.size() > ownCount) {
-                pace.wake(); // nobody announces a new reader time or password
+            if (isReader) {
+                pace.wake(); // nobody announces a new reader time
             }
             kv.send(requests)
                     .then(reply -> {
@@ -381,6 +381,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
 
     private Behavior<TenantServerProtocol.Command> onRefresh(TenantServerProtocol.Refresh refresh) {
         pace.wake();
+        state.users().onAnnounced();
         readIf(reads.ask(refresh));
         return this;
     }

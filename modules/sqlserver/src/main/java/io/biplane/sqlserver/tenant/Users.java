@@ -1,36 +1,30 @@
 package io.biplane.sqlserver.tenant;
 
 import io.biplane.base.async.Promise;
-import io.biplane.base.id.TenantId;
-import io.biplane.kv.api.KvRequest;
-import io.biplane.kv.api.KvResponse;
-import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.sqlserver.record.UserRow;
-import io.biplane.sqlserver.transaction.KvPort;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
- * A tenant server's cache of users. It is cold when the server starts, which is part of what a
- * restart costs. A change made on another server evicts its user at the next poll.
+ * A tenant server's cache of the users who have logged in, with their roles. It is cold when the
+ * server starts, which is part of what a restart costs. The server's poll reads their rows and
+ * evicts those that have changed. It also reads the row of root, who therefore logs in without a
+ * read. Source: CockroachDB {@code server.authentication_cache.enabled}.
  */
 final class Users {
-    private final TenantId tenant;
-    private final TreeMap<String, Optional<String>> verifiers = new TreeMap<>();
+    private final TreeMap<String, UserRecord> cached = new TreeMap<>();
+    private Optional<UserRecord> root = Optional.empty();
+
     /** All users by name; empty until somebody has asked for them. */
     private SortedMap<String, UserRecord> directory = new TreeMap<>();
 
-    /** Those whose row has had a revision, and who may therefore have session defaults. */
-    private final TreeSet<String> revised = new TreeSet<>();
-
-    Users(TenantId tenant) {
-        this.tenant = tenant;
-    }
+    /** Counts the changes that other statements have announced. */
+    private long announcedCount;
 
     SortedMap<String, UserRecord> directory() {
         return directory;
@@ -39,56 +33,49 @@ final class Users {
     /** Takes the rows as they were just read, and evicts the cached users that differ from them. */
     void know(SortedMap<String, UserRecord> users) {
         directory = users;
-        users.forEach((name, user) -> onRevision(name, user.revision()));
-        for (String user : cached()) {
-            evictUnless(user, Optional.ofNullable(users.get(user)).map(UserRecord::credential));
+        cached.values().removeIf(user -> !user.equals(users.get(user.name())));
+    }
+
+    /** The users whose rows the server's poll reads. */
+    List<String> polled() {
+        return Stream.concat(Stream.of(UserRecord.ROOT), cached.keySet().stream())
+                .toList();
+    }
+
+    /** Evicts, and does not replace: the row may be older than the cached user. */
+    void onPolled(String name, Optional<UserRow> row) {
+        if (name.equals(UserRecord.ROOT)) {
+            root = row.map(UserRecord::root);
+        } else {
+            cached.computeIfPresent(
+                    name, (_, user) -> row.filter(user::isOf).isPresent() ? user : null);
         }
     }
 
-    void onRevision(String user, long revision) {
-        if (revision > 0) {
-            revised.add(user);
-        }
+    /** A change waits for the next poll, which does not cover a user that is being read. */
+    void onAnnounced() {
+        announcedCount++;
     }
 
-    boolean mayHaveDefaults(String user) {
-        return revised.contains(user);
+    /** @param isLeased whether a change of a user would have waited for this server */
+    Optional<UserRecord> find(String name, boolean isLeased) {
+        return name.equals(UserRecord.ROOT)
+                ? root
+                : Optional.ofNullable(cached.get(name)).filter(_ -> isLeased);
     }
 
-    /** The users whose verifier is cached. The server's poll reads their rows. */
-    List<String> cached() {
-        return List.copyOf(verifiers.keySet());
+    /** Whether the polls cover this state of the user. */
+    boolean has(UserRecord user) {
+        return user.equals(cached.get(user.name()));
     }
 
-    /** Evicts, and does not replace: the given row may be older than the cached one. */
-    void evictUnless(String user, Optional<String> verifier) {
-        if (!verifier.equals(verifiers.get(user))) {
-            verifiers.remove(user);
-        }
-    }
-
-    /**
-     * What is known of the user: outer empty means nothing, inner empty means there is no such
-     * user.
-     */
-    Optional<Optional<String>> find(String user) {
-        return Optional.ofNullable(verifiers.get(user));
-    }
-
-    /** Reads the user's row and keeps what it says; a user that is not there is not remembered. */
-    Promise<Optional<String>> load(KvPort kv, String user) {
-        return kv.send(List.of(new KvRequest.Get(SystemTables.user(tenant, user))))
-                .map(reply -> {
-                    Optional<UserRow> row = ((KvResponse.Value)
-                                    KvPort.responses(reply).get(0))
-                            .value()
-                            .map(UserRow::decode);
-                    row.ifPresent(found -> onRevision(user, found.revision()));
-                    Optional<String> verifier = row.map(UserRow::credential);
-                    if (verifier.isPresent()) {
-                        verifiers.put(user, verifier);
-                    }
-                    return verifier;
-                });
+    /** Caches a user of a read that has just begun. One that does not exist is not remembered. */
+    Promise<Optional<UserRecord>> load(String name, Promise<TreeMap<String, UserRecord>> read) {
+        long before = announcedCount;
+        return read.map(users -> Optional.ofNullable(users.get(name))).then(user -> {
+            if (announcedCount == before && !name.equals(UserRecord.ROOT)) {
+                user.ifPresent(found -> cached.put(name, found));
+            }
+        });
     }
 }
