@@ -157,13 +157,8 @@ final class NodeCodec {
             form(
                     19,
                     PlanNode.LookupJoin.class,
-                    (lookup, out) -> out.node(lookup.join())
-                            .node(lookup.scan())
-                            .list(lookup.lookup(), (key, to) -> to.number(key)),
-                    in -> new PlanNode.LookupJoin(
-                            in.node(PlanNode.Join.class),
-                            in.node(PlanNode.Scan.class),
-                            in.list(PlanReader::number))),
+                    (lookup, out) -> out.node(lookup.join()),
+                    in -> new PlanNode.LookupJoin(in.node(PlanNode.Join.class))),
             form(
                     20,
                     PlanNode.SystemScan.class,

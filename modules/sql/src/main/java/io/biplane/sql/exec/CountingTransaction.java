@@ -31,11 +31,13 @@ public final class CountingTransaction implements KvTransaction {
 
     @Override
     public Promise<List<Optional<byte[]>>> get(List<Key> keys) {
+        work.noteRead(keys);
         return countedGet(() -> inner.get(keys));
     }
 
     @Override
     public Promise<List<Optional<byte[]>>> get(List<Key> keys, RowLock lock) {
+        work.noteRead(keys);
         return countedGet(() -> inner.get(keys, lock)).recover(SqlError.class, this::stopWaiting);
     }
 
@@ -57,17 +59,20 @@ public final class CountingTransaction implements KvTransaction {
 
     @Override
     public Promise<ScanPage> scan(Span span, int maxRows, boolean reverse) {
+        work.noteRead(span);
         return countedScan(() -> inner.scan(span, maxRows, reverse));
     }
 
     @Override
     public Promise<ScanPage> scan(Span span, int maxRows, boolean reverse, RowLock lock) {
+        work.noteRead(span);
         return countedScan(() -> inner.scan(span, maxRows, reverse, lock))
                 .recover(SqlError.class, this::stopWaiting);
     }
 
     @Override
     public Promise<List<ScanPage>> scan(List<Span> spans, int maxRows) {
+        spans.forEach(work::noteRead);
         return counted(() -> inner.scan(spans, maxRows)).then(pages -> pages.forEach(this::count));
     }
 

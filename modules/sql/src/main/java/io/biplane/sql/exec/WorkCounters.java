@@ -1,5 +1,15 @@
 package io.biplane.sql.exec;
 
+import io.biplane.sql.ast.IndexOptions.Partitioning;
+import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.catalog.StoredTable;
+import io.biplane.sql.catalog.Partition;
+import io.biplane.base.key.Span;
+import io.biplane.base.key.Key;
+import java.util.stream.Stream;
+import java.util.List;
+import java.util.ArrayList;
+
 /**
  * What one statement did, counted so that the caller can charge virtual CPU time for it. One object
  * per statement, owned by the session's thread and read when the result is there; its many mutable
@@ -20,6 +30,10 @@ public final class WorkCounters {
     private long retries;
     private long flows;
     private long flowRows;
+    private boolean readsAllRegions;
+
+    /** For each partitioned index of the statement, the partitions that it has not read. */
+    private List<List<Span>> unread = List.of();
 
     /** Tokens of new text; 0 when the plan came from the cache. */
     public long tokensParsed() {
@@ -146,6 +160,36 @@ public final class WorkCounters {
         flowRows += count;
     }
 
+    /** Whether it has read every partition of an index of a table that is regional by row. */
+    public boolean readsAllRegions() {
+        return readsAllRegions;
+    }
+
+    /** Names the tables whose partitions {@link #noteRead} counts. */
+    public void watch(Key tenantPrefix, List<TableDescriptor> tables) {
+        unread = tables.stream()
+                .filter(table -> table.keyLayout().partitioning() != Partitioning.NONE)
+                .map(table -> new StoredTable(tenantPrefix, table))
+                .flatMap(table -> Stream.concat(Stream.of(table.primary()), table.secondary().stream()))
+                .filter(index -> index.partitions().size() > 1)
+                .<List<Span>>map(index -> new ArrayList<>(
+                        index.partitions().stream().map(Partition::span).toList()))
+                .toList();
+    }
+
+    public void noteRead(Span span) {
+        for (List<Span> partitions : unread) {
+            partitions.removeIf(span::overlaps);
+            readsAllRegions |= partitions.isEmpty();
+        }
+    }
+
+    public void noteRead(List<Key> keys) {
+        if (!unread.isEmpty()) {
+            keys.forEach(key -> noteRead(Span.of(key)));
+        }
+    }
+
     /** All counts, in an order that later ones are added to at the end. */
     public long[] counts() {
         return new long[] {
@@ -162,7 +206,8 @@ public final class WorkCounters {
             catalogLoads,
             retries,
             flows,
-            flowRows
+            flowRows,
+            readsAllRegions ? 1 : 0
         };
     }
 
@@ -183,6 +228,7 @@ public final class WorkCounters {
         work.retries = counts[11];
         work.flows = counts[12];
         work.flowRows = counts[13];
+        work.readsAllRegions = counts[14] > 0;
         return work;
     }
 }

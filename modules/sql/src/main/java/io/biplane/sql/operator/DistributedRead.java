@@ -108,7 +108,8 @@ final class DistributedRead {
             return Promise.ready(placed);
         }
         var scan = fragments.get(index).scan();
-        List<Span> spans = Spans.spans(scan.index(), scan.constraint(), context.eval());
+        List<Span> spans = Spans.spans(scan.index(), scan.constraint(), context);
+        spans.forEach(context.work()::noteRead);
         return context.resources()
                 .cancellation()
                 .orCancelled(flows.place(spans))

@@ -92,6 +92,9 @@ public record ExecContext(
     /** All rows are read here, by one scan that locks them. */
     record Locking(RowLock lock) implements Reach {}
 
+    /** The one scan of a lookup join reads what its constraint gives for each of these rows. */
+    record Lookup(List<Object[]> rows) implements Reach {}
+
     /** The one scan of a fragment reads no more than these spans. */
     record Only(List<Span> spans) implements Reach {}
 

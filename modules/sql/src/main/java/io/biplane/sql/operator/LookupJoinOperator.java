@@ -1,95 +1,88 @@
 package io.biplane.sql.operator;
 
+import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
-import io.biplane.base.key.Key;
-import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.exec.HeldRows;
-import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.plan.PlanNode;
+import io.biplane.sql.relation.Rel.JoinKind;
 import io.biplane.sql.scalar.Evaluator;
-import io.biplane.sql.types.KeyWriter;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
-import java.util.TreeSet;
 
 /**
- * Joins each batch of the left side with the rows whose primary keys it names, got at once. The
- * output has the order of the left side.
+ * Joins each batch of the left side with the rows that its keys name. The gateway's partition is
+ * read first, and the others only if the join needs more. State: the batch whose matches are being
+ * read.
  */
 final class LookupJoinOperator implements Operator {
-    private final PlanNode.LookupJoin plan;
+    private final PlanNode.Join plan;
     private final Operator left;
     private final ExecContext context;
+    private final HeldRows held;
 
-    LookupJoinOperator(PlanNode.LookupJoin plan, Operator left, ExecContext context) {
-        this.plan = plan;
+    /** Whether matches are passed on as they come, so that a LIMIT may end the search. */
+    private final boolean isStreamed;
+
+    private RowBatch batch = RowBatch.END;
+    private Operator right = () -> Promise.ready(RowBatch.END);
+    private boolean isBatchDone = true;
+
+    LookupJoinOperator(PlanNode.LookupJoin lookup, Operator left, ExecContext context) {
+        this.plan = lookup.join();
         this.left = left;
         this.context = context;
+        this.held = context.heldRows();
+        this.isStreamed = lookup.scan().spansRegions()
+                && (plan.kind() == JoinKind.INNER || plan.kind() == JoinKind.CROSS);
     }
 
     @Override
     public Promise<RowBatch> next() {
-        return left.next().flatMap(batch -> {
-            List<UniqueLookup> lookups = keys(batch).stream().map(this::lookup).toList();
-            return UniqueLookup.find(lookups, context.transaction()::get)
-                    .map(found -> join(batch, rows(found.values())));
-        });
-    }
-
-    /** 1 if the join's keys leave out the region. */
-    private int firstGiven() {
-        return plan.scan().index().keyLength() - plan.lookup().size();
-    }
-
-    private UniqueLookup lookup(Key key) {
-        return firstGiven() == 0
-                ? UniqueLookup.at(key)
-                : UniqueLookup.anywhere(
-                        plan.scan().index(), key, context.eval().session().gatewayRegion());
-    }
-
-    private RowBatch join(RowBatch batch, List<Object[]> right) {
-        JoinOperator join = new JoinOperator(plan.join(), left, left, context);
-        join.hold(right);
-        return join.join(batch);
+        return isBatchDone ? left.next().then(this::begin).andThen(this::joinMore) : joinMore();
     }
 
     /** NULL names no row. */
-    private TreeSet<Key> keys(RowBatch batch) {
-        Evaluator[] values = context.eval().evaluators(plan.join().left().keys());
-        StoredIndex index = plan.scan().index();
-        TreeSet<Key> keys = new TreeSet<>();
-        HeldRows held = context.heldRows();
-        for (Object[] row : batch.rows()) {
-            Object[] named = PlanOperators.evaluate(values, row, context.eval());
-            if (JoinOperator.hasNoNull(named)) {
-                held.addComputed(row, named);
-                KeyWriter writer = new KeyWriter(
-                        firstGiven() == 0
-                                ? index.prefix()
-                                : index.partitions().getFirst().prefix());
-                for (int i = 0; i < plan.lookup().size(); i++) {
-                    index.append(writer, firstGiven() + i, named[plan.lookup().get(i)]);
-                }
-                keys.add(writer.toKey());
+    private void begin(RowBatch next) {
+        batch = next;
+        Evaluator[] keys = context.eval().evaluators(plan.left().keys());
+        List<Object[]> named = new ArrayList<>();
+        for (Object[] row : next.rows()) {
+            Object[] values = PlanOperators.evaluate(keys, row, context.eval());
+            if (JoinOperator.hasNoNull(values)) {
+                held.addComputed(row, values);
+                named.add(row);
             }
         }
-        held.release();
-        return keys;
+        right = PlanOperators.of(
+                plan.right().input(),
+                context.with(context.transaction(), new ExecContext.Lookup(named)));
     }
 
-    private List<Object[]> rows(Collection<ScanPage.Pair> pairs) {
-        List<Object[]> rows = new ArrayList<>();
-        Optional<Evaluator> filter = plan.scan().filter().map(context.eval()::evaluator);
-        for (ScanPage.Pair pair : pairs) {
-            Object[] row = plan.scan().index().row(pair.key(), pair.value());
-            if (filter.isEmpty() || filter.get().isTrue(row, context.eval())) {
-                rows.add(row);
+    private Promise<RowBatch> joinMore() {
+        return Async.loop(new ArrayList<Object[]>(), found -> right.next().map(more -> {
+            held.addAll(more.rows());
+            found.addAll(more.rows());
+            isBatchDone = more.isLast() || hasAllMatches(found);
+            if (!isBatchDone && !isStreamed) {
+                return Async.again(found);
             }
-        }
-        return rows;
+            List<Object[]> joined = join(found);
+            held.release();
+            return Async.end(new RowBatch(joined, isBatchDone && batch.isLast()));
+        }));
+    }
+
+    /** A semi or anti join needs one match per row. */
+    private boolean hasAllMatches(List<Object[]> found) {
+        return !plan.kind().isWide()
+                && join(found).size()
+                        == (plan.kind() == JoinKind.SEMI ? batch.rows().size() : 0);
+    }
+
+    private List<Object[]> join(List<Object[]> found) {
+        JoinOperator join = new JoinOperator(plan, left, left, context);
+        join.hold(found);
+        return join.join(new RowBatch(batch.rows(), true)).rows();
     }
 }

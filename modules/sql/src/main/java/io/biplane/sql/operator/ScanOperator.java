@@ -25,6 +25,9 @@ final class ScanOperator implements Operator {
     /** Keys in one get. Our choice: a request stays in the tens of kilobytes. */
     static final int KEYS_MAX = 1_000;
 
+    /** Spans in one request. Our choice: their first pages are as many rows as the largest. */
+    private static final int SPANS_MAX = PAGE_ROWS_MAX / PAGE_ROWS_FIRST;
+
     private final PlanNode.Scan scan;
     private final ExecContext context;
     private final ArrayDeque<Span> spans = new ArrayDeque<>();
@@ -42,13 +45,13 @@ final class ScanOperator implements Operator {
         return scan.constraint().isPoints(scan.index().keyLength())
                 ? new ScanOperator(
                         scan,
-                        Spans.prefixes(scan.index(), scan.constraint(), context.eval()),
+                        Spans.prefixes(scan.index(), scan.constraint(), context),
                         List.of(),
                         context)
                 : new ScanOperator(
                         scan,
                         List.of(),
-                        Spans.spans(scan.index(), scan.constraint(), context.eval()),
+                        Spans.spans(scan.index(), scan.constraint(), context),
                         context);
     }
 
@@ -77,20 +80,36 @@ final class ScanOperator implements Operator {
         if (spans.isEmpty()) {
             return Promise.ready(RowBatch.END);
         }
+        if (spans.size() > 1 && context.reach() instanceof ExecContext.Lookup) {
+            return nextSpans();
+        }
         Span span = scan.isReverse() ? spans.pollLast() : spans.pollFirst();
         int rows = pageRows;
         pageRows = Math.min(pageRowsMax, 2 * pageRows);
         Promise<ScanPage> read = context.reach() instanceof ExecContext.Locking locking
                 ? context.transaction().scan(span, rows, scan.isReverse(), locking.lock())
                 : context.transaction().scan(span, rows, scan.isReverse());
-        return read.map(page -> {
+        return read.map(page -> batch(List.of(page)));
+    }
+
+    /** A lookup join needs no order, so it reads many spans in one request. */
+    private Promise<RowBatch> nextSpans() {
+        List<Span> wanted = new ArrayList<>();
+        while (!spans.isEmpty() && wanted.size() < SPANS_MAX) {
+            wanted.add(spans.remove());
+        }
+        return context.transaction().scan(wanted, pageRows).map(this::batch);
+    }
+
+    private RowBatch batch(List<ScanPage> pages) {
+        List<Object[]> found = new ArrayList<>();
+        for (ScanPage page : pages) {
             putBack(page.resume());
-            List<Object[]> found = new ArrayList<>(page.rows().size());
             for (ScanPage.Pair pair : page.rows()) {
                 found.add(scan.index().row(pair.key(), pair.value()));
             }
-            return new RowBatch(found, spans.isEmpty());
-        });
+        }
+        return new RowBatch(found, spans.isEmpty());
     }
 
     private void putBack(Optional<Span> resume) {

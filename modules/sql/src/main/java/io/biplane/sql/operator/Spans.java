@@ -41,21 +41,29 @@ final class Spans {
     }
 
     /** The distinct keys that the equalities allow, in order: whole keys or prefixes. */
-    static TreeSet<Key> prefixes(StoredIndex index, KeyConstraint constraint, EvalContext context) {
-        TreeSet<Key> all = armPrefixes(index, constraint, context);
-        for (KeyConstraint other : constraint.others()) {
-            all.addAll(armPrefixes(index, other, context));
+    static TreeSet<Key> prefixes(StoredIndex index, KeyConstraint constraint, ExecContext context) {
+        TreeSet<Key> all = new TreeSet<>();
+        for (Object[] row : rows(context)) {
+            for (KeyConstraint arm : constraint.arms()) {
+                all.addAll(armPrefixes(index, arm, row, context.eval()));
+            }
         }
         return all;
     }
 
+    private static List<Object[]> rows(ExecContext context) {
+        return context.reach() instanceof ExecContext.Lookup(List<Object[]> rows)
+                ? rows
+                : List.<Object[]>of(NO_ROW);
+    }
+
     private static TreeSet<Key> armPrefixes(
-            StoredIndex index, KeyConstraint constraint, EvalContext context) {
+            StoredIndex index, KeyConstraint constraint, Object[] row, EvalContext context) {
         TreeSet<Key> prefixes = new TreeSet<>();
         prefixes.add(index.prefix());
         for (int i = 0; i < constraint.equalities().size(); i++) {
             TreeSet<Key> longer = new TreeSet<>();
-            List<Object> values = values(constraint.equalities().get(i), context);
+            List<Object> values = values(constraint.equalities().get(i), row, context);
             for (Key prefix : prefixes) {
                 for (Object value : values) {
                     longer.add(append(prefix, index, i, value));
@@ -68,14 +76,14 @@ final class Spans {
 
     /** A NULL that was computed equals nothing and is left out. */
     private static List<Object> values(
-            KeyConstraint.Alternatives alternatives, EvalContext context) {
+            KeyConstraint.Alternatives alternatives, Object[] row, EvalContext context) {
         Evaluator[] evaluators = context.evaluators(alternatives.scalars());
         List<Object> values = new ArrayList<>(evaluators.length + 1);
         if (alternatives.hasNull()) {
             values.add(Null.NULL);
         }
         for (Evaluator evaluator : evaluators) {
-            Object value = evaluator.evaluate(NO_ROW, context);
+            Object value = evaluator.evaluate(row, context);
             if (value != Null.NULL) {
                 values.add(value);
             }
@@ -90,12 +98,15 @@ final class Spans {
     }
 
     /** The spans to scan, disjoint and in order; none if nothing can match. */
-    static List<Span> spans(StoredIndex index, KeyConstraint constraint, EvalContext context) {
-        if (constraint.others().isEmpty()) {
-            return armSpans(index, constraint, context);
+    static List<Span> spans(StoredIndex index, KeyConstraint constraint, ExecContext context) {
+        List<Object[]> rows = rows(context);
+        if (constraint.others().isEmpty() && rows.size() == 1) {
+            return armSpans(index, constraint, rows.getFirst(), context.eval());
         }
         List<Span> all = new ArrayList<>();
-        constraint.arms().forEach(arm -> all.addAll(armSpans(index, arm, context)));
+        for (Object[] row : rows) {
+            constraint.arms().forEach(arm -> all.addAll(armSpans(index, arm, row, context.eval())));
+        }
         all.sort(Comparator.comparing(Span::start));
         List<Span> apart = new ArrayList<>();
         for (Span span : all) {
@@ -112,14 +123,14 @@ final class Spans {
     }
 
     private static List<Span> armSpans(
-            StoredIndex index, KeyConstraint constraint, EvalContext context) {
-        Optional<Edge> low = edge(constraint.low(), context);
-        Optional<Edge> high = edge(constraint.high(), context);
+            StoredIndex index, KeyConstraint constraint, Object[] row, EvalContext context) {
+        Optional<Edge> low = edge(constraint.low(), row, context);
+        Optional<Edge> high = edge(constraint.high(), row, context);
         if (low.stream().anyMatch(Edge::isNull) || high.stream().anyMatch(Edge::isNull)) {
             return List.of();
         }
         List<Span> spans = new ArrayList<>();
-        for (Key prefix : armPrefixes(index, constraint, context)) {
+        for (Key prefix : armPrefixes(index, constraint, row, context)) {
             if (low.isEmpty() && high.isEmpty()) {
                 spans.add(new Span(prefix, prefix.prefixEnd()));
             } else {
@@ -137,9 +148,9 @@ final class Spans {
         }
     }
 
-    private static Optional<Edge> edge(Optional<KeyConstraint.Bound> bound, EvalContext context) {
+    private static Optional<Edge> edge(Optional<KeyConstraint.Bound> bound, Object[] row, EvalContext context) {
         return bound.map(found -> new Edge(
-                context.evaluator(found.scalar()).evaluate(NO_ROW, context), found.isInclusive()));
+                context.evaluator(found.scalar()).evaluate(row, context), found.isInclusive()));
     }
 
     /**

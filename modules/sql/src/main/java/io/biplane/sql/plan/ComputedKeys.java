@@ -57,7 +57,7 @@ final class ComputedKeys {
     }
 
     /** {@code shard} over {@code values}, which are those of the key columns after it. */
-    static Scalar over(Scalar shard, StoredIndex index, List<Scalar> values) {
+    private static Scalar over(Scalar shard, StoredIndex index, List<Scalar> values) {
         if (!(shard instanceof Scalar.Column column)) {
             return Scalars.mapChildren(shard, child -> over(child, index, values));
         }

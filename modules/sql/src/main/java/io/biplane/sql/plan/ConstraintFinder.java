@@ -69,13 +69,15 @@ final class ConstraintFinder {
             return inPartition(index, conjuncts);
         }
         ConstraintFinder finder = new ConstraintFinder(index, conjuncts);
-        Optional<Alternatives> regions = finder.takeEquality(index.keyOrdinal(0), 1);
+        Optional<Alternatives> regions = finder.takeEquality(index.keyOrdinal(0), 1)
+                .or(() -> RegionKeys.computed(index, conjuncts))
+                .or(() -> RegionKeys.allowed(index, conjuncts));
         Found inner = inPartition(index, finder.rest);
         if (regions.isEmpty() && inner.constraint().isAll()) {
             return inner;
         }
         KeyConstraint constraint = KeyConstraint.anyOf(inner.constraint().arms().stream()
-                .map(arm -> arm.after(regions.orElseGet(() -> RegionKeys.possible(index, arm))))
+                .map(arm -> arm.after(regions.orElseGet(() -> RegionKeys.all(index))))
                 .toList());
         return new Found(constraint, inner.rest());
     }
@@ -220,7 +222,7 @@ final class ConstraintFinder {
     /**
      * The values that {@code condition} allows for column {@code ordinal}, if it says just that.
      */
-    private static Optional<Alternatives> equality(Scalar condition, int ordinal) {
+    static Optional<Alternatives> equality(Scalar condition, int ordinal) {
         if (condition instanceof Scalar.InList in
                 && in.operand() instanceof Scalar.Column column
                 && column.index() == ordinal

@@ -246,10 +246,14 @@ public final class Explain {
         apply.when().condition().ifPresent(c -> add(depth + 1, "condition: " + Scalars.text(c)));
     }
 
-    private void scanAttributes(PlanNode.Scan scan, int depth) {
+    private void table(PlanNode.Scan scan, int depth) {
         String table = scan.index().table().name();
         boolean isPrimary = scan.index().name().equals(scan.index().table().primaryKeyName());
         add(depth, "table: " + table + (isPrimary ? "" : "@" + scan.index().name()));
+    }
+
+    private void scanAttributes(PlanNode.Scan scan, int depth) {
+        table(scan, depth);
         boolean isCut = scan.constraint().isAll() && scan.limit().isPresent();
         add(depth, "spans: " + (isCut ? "LIMITED SCAN" : scan.constraint().text()));
         if (scan.isMerged()) {
@@ -290,14 +294,35 @@ public final class Explain {
     private void lookupJoin(PlanNode.LookupJoin lookup, int depth) {
         PlanNode.Join join = lookup.join();
         add(depth, "lookup join (" + join.kind().name().toLowerCase(Locale.ROOT) + ")");
-        add(depth + 1, "table: " + lookup.scan().index().table().name());
+        table(lookup.scan(), depth + 1);
         add(
                 depth + 1,
                 "equal: " + list(join.left().keys()) + " = " + list(join.right().keys()));
-        lookup.scan()
-                .filter()
-                .ifPresent(filter -> add(depth + 1, "filter: " + Scalars.text(filter)));
+        KeyConstraint keys = lookup.scan().constraint();
+        boolean isNarrowed = keys.low().isPresent()
+                || keys.high().isPresent()
+                || keys.equalities().stream()
+                        .skip(lookup.scan().index().firstSearched())
+                        .anyMatch(one -> one.scalars().stream().allMatch(Scalars::isRowIndependent));
+        if (isNarrowed) {
+            add(depth + 1, "spans: " + keys.text());
+        }
+        if (lookup.scan().spansRegions()) {
+            add(depth + 1, "locality optimized");
+        }
+        filters(join.right().input(), depth + 1);
         join.condition().ifPresent(c -> add(depth + 1, "condition: " + Scalars.text(c)));
+    }
+
+    private void filters(PlanNode node, int depth) {
+        PlanNodes.inputs(node).forEach(input -> filters(input, depth));
+        Optional<Scalar> filter = switch (node) {
+            case PlanNode.Scan scan -> scan.filter();
+            case PlanNode.IndexJoin join -> join.filter();
+            case PlanNode.Filter only -> Optional.of(only.condition());
+            case PlanNode _ -> Optional.empty();
+        };
+        filter.ifPresent(condition -> add(depth, "filter: " + Scalars.text(condition)));
     }
 
     private void join(PlanNode.Join join, int depth) {

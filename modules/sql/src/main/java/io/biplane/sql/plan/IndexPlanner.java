@@ -206,6 +206,20 @@ final class IndexPlanner {
                 && isHeld(join.index(), columns)) {
             return new PlanNode.Project(join.input(), columns);
         }
+        // The sides of a lookup join were exchanged.
+        if (input instanceof PlanNode.Project(PlanNode.LookupJoin join, List<Scalar> moved)
+                && moved.stream().allMatch(Scalar.Column.class::isInstance)) {
+            return new PlanNode.Project(
+                    join, columns.stream().map(column -> moved(column, moved)).toList());
+        }
         return new PlanNode.Project(input, columns);
+    }
+
+    /** Unlike {@link Scalars#over}, it keeps the columns' names. */
+    private static Scalar moved(Scalar scalar, List<Scalar> places) {
+        return scalar instanceof Scalar.Column column
+                ? Scalars.shift(
+                        column, ((Scalar.Column) places.get(column.index())).index() - column.index())
+                : Scalars.mapChildren(scalar, child -> moved(child, places));
     }
 }

@@ -28,6 +28,7 @@ final class JoinPlanner {
     private final List<Scalar> rightOnly = new ArrayList<>();
     private final List<Scalar> leftKeys = new ArrayList<>();
     private final List<Scalar> rightKeys = new ArrayList<>();
+    private final List<Scalar.Call> equalities = new ArrayList<>();
     private final List<Scalar> both = new ArrayList<>();
     private final boolean usesHash;
     private boolean isNullAware;
@@ -43,7 +44,11 @@ final class JoinPlanner {
         this.counted = counted;
     }
 
-    PlanNode plan(Rel.Join join, List<Scalar> where) {
+    /** @param lookups plans a side whose rows are looked up; empty if none may be */
+    PlanNode plan(
+            Rel.Join join,
+            List<Scalar> where,
+            Optional<BiFunction<Rel, List<Scalar>, PlanNode>> lookups) {
         int leftWidth = join.leftWidth();
         boolean isLeftJoin = join.kind() == JoinKind.LEFT || join.kind() == JoinKind.ANTI;
         List<Scalar> on = join.on().map(Scalars::conjuncts).orElse(List.of());
@@ -76,12 +81,15 @@ final class JoinPlanner {
                 ? Optional.empty()
                 : Optional.of(counted.apply(Scalars.conjunction(both)));
         int rightWidth = Rels.types(join.right()).size();
-        PlanNode node = new PlanNode.Join(
+        PlanNode.Join planned = new PlanNode.Join(
                 join.kind(),
                 new PlanNode.Side(planner.apply(join.left(), leftOnly), leftWidth, leftKeys),
                 new PlanNode.Side(rightPlanner.apply(join.right(), shifted), rightWidth, rightKeys),
                 condition,
                 isNullAware);
+        PlanNode node = lookups.map(side -> new LookupPlanner(side, equalities)
+                        .improve(join, planned, leftOnly, shifted))
+                .orElse(planned);
         return after.isEmpty()
                 ? node
                 : new PlanNode.Filter(node, counted.apply(Scalars.conjunction(after)));
@@ -161,6 +169,7 @@ final class JoinPlanner {
                 || !isOnly(right, index -> index >= leftWidth)) {
             return false;
         }
+        equalities.add(call);
         leftKeys.add(counted.apply(left));
         rightKeys.add(counted.apply(Scalars.shift(right, -leftWidth)));
         return true;

@@ -1,5 +1,6 @@
 package io.biplane.sql.plan;
 
+import java.util.function.UnaryOperator;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.Scalars;
 
@@ -9,7 +10,7 @@ import java.util.Optional;
 
 /**
  * Which part of a primary key's order a scan has to read: alternatives for the first key columns,
- * then bounds on the next one. All values are independent of rows and computed at execution.
+ * then bounds on the next one. All values are computed at execution, in a lookup join from a row of its left side.
  *
  * @param equalities for each column of the prefix the values it may have
  * @param others constraints of which any may hold instead; they have none themselves
@@ -41,6 +42,19 @@ public record KeyConstraint(
         List<Alternatives> all = new ArrayList<>(equalities);
         all.addFirst(first);
         return new KeyConstraint(all, low, high);
+    }
+
+    /** The same with each value replaced. */
+    KeyConstraint map(UnaryOperator<Scalar> change) {
+        UnaryOperator<Bound> end = old -> new Bound(change.apply(old.scalar()), old.isInclusive());
+        return new KeyConstraint(
+                equalities.stream()
+                        .map(old -> new Alternatives(
+                                old.scalars().stream().map(change).toList(), old.hasNull()))
+                        .toList(),
+                low.map(end),
+                high.map(end),
+                others.stream().map(other -> other.map(change)).toList());
     }
 
     /** Whether all its keys have one value in the first key column. */

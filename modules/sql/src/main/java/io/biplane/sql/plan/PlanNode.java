@@ -156,15 +156,15 @@ public sealed interface PlanNode {
     }
 
     /**
-     * A join that gets the right side's rows by their primary key, one get for each batch of the
-     * left side.
+     * A join that reads, for each batch of the left side, the right side's rows that it names.
      *
-     * @param join the same join, as it would be with all rows of the right side
-     * @param scan of the whole right side, whose place it takes
-     * @param lookup for each column of the primary key, which of the join's keys gives its value;
-     *     an implicit region may be left out
+     * @param join its right side reads one table, by a constraint over a row of the left side
      */
-    record LookupJoin(Join join, Scan scan, List<Integer> lookup) implements PlanNode {}
+    record LookupJoin(Join join) implements PlanNode {
+        public Scan scan() {
+            return PlanNodes.scan(join.right().input()).orElseThrow();
+        }
+    }
 
     /**
      * @param width number of columns

@@ -1,5 +1,6 @@
 package io.biplane.sql.plan;
 
+import java.util.Optional;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,6 +16,16 @@ final class PlanNodes {
         }
         inputs(node).forEach(input -> locked.addAll(locked(input)));
         return locked;
+    }
+
+    /** The scan of a plan that only filters and projects the rows of one table. */
+    static Optional<PlanNode.Scan> scan(PlanNode node) {
+        return switch (node) {
+            case PlanNode.Scan scan -> Optional.of(scan);
+            case PlanNode.IndexJoin _, PlanNode.Filter _, PlanNode.Project _, PlanNode.Once _ ->
+                scan(inputs(node).getFirst());
+            case PlanNode _ -> Optional.empty();
+        };
     }
 
     /** The nodes whose rows {@code node} takes, in the order it is written in. */

@@ -228,13 +228,22 @@ public final class Planner {
         if (ordered.isPresent()) {
             return plan(ordered.get(), conditions);
         }
-        PlanNode planned = new JoinPlanner(
+        return new JoinPlanner(
                         this::plan,
                         this::heldSide,
                         this::counted,
                         rules.contains(RewriteRule.HASH_JOIN))
-                .plan(join, conditions);
-        return rules.contains(RewriteRule.LOOKUP_JOIN) ? LookupPlanner.improve(planned) : planned;
+                .plan(
+                        join,
+                        conditions,
+                        rules.contains(RewriteRule.LOOKUP_JOIN)
+                                ? Optional.of(this::lookedUpSide)
+                                : Optional.empty());
+    }
+
+    /** It is read anew for each batch, so it keeps no rows. */
+    private PlanNode lookedUpSide(Rel rel, List<Scalar> conditions) {
+        return repetition.within(false, () -> plan(rel, conditions));
     }
 
     /** The right side of a join, which is kept for all runs if it is the same in each. */

@@ -305,7 +305,8 @@ public final class Rels {
                 map(columns(join), moved));
     }
 
-    private static Scalar exchanged(Scalar scalar, int leftWidth, int rightWidth) {
+    /** A scalar over a join's row, for the row of the join with its sides exchanged. */
+    public static Scalar exchanged(Scalar scalar, int leftWidth, int rightWidth) {
         return scalar instanceof Scalar.Column column
                 ? Scalars.shift(column, column.index() < leftWidth ? rightWidth : -leftWidth)
                 : Scalars.mapChildren(scalar, child -> exchanged(child, leftWidth, rightWidth));

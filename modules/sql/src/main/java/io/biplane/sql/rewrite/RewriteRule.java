@@ -25,7 +25,7 @@ public enum RewriteRule {
     PUSH_LIMIT,
     /** Equalities between the sides of a join are looked up, not tried. */
     HASH_JOIN,
-    /** Few rows that name others by their primary key get those, instead of all. */
+    /** Few rows that name others by the first columns of an index get those, instead of all. */
     LOOKUP_JOIN,
     /**
      * What is the same in each run of a subquery or recursion is computed once, and probed by hash.

@@ -348,6 +348,7 @@ final class QueryRunner {
                 compiled.evaluators(),
                 view);
         view.runsIn(counting);
+        run.work().watch(server.tenantPrefix(), compiled.plan().tables());
         run.statistics().ifPresent(statistics -> statistics.begin(compiled.plan()));
         return new ExecContext(
                 counting,
