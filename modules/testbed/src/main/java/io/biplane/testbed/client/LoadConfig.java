@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
  * @param clients how many; each has one connection
  * @param schedule when operations are due
  * @param timeoutNanos after which a client gives an operation up, from when it was due
+ * @param lifetime of a connection; empty if a client keeps it
  */
 public record LoadConfig(
         String name,
@@ -24,7 +25,25 @@ public record LoadConfig(
         Workload workload,
         int clients,
         Schedule schedule,
-        long timeoutNanos) {
+        long timeoutNanos,
+        Optional<Lifetime> lifetime) {
+    /**
+     * When a pool replaces a connection: at a random age from {@code maxNanos} less
+     * {@code jitterNanos} to {@code maxNanos}, or after the operation that is running then.
+     */
+    public record Lifetime(long maxNanos, long jitterNanos) {}
+
+    public LoadConfig(
+            String name,
+            String virtualCluster,
+            List<String> regions,
+            Workload workload,
+            int clients,
+            Schedule schedule,
+            long timeoutNanos) {
+        this(name, virtualCluster, regions, workload, clients, schedule, timeoutNanos, Optional.empty());
+    }
+
     public LoadConfig {
         if (clients < 1 || timeoutNanos < 1) {
             throw new IllegalArgumentException(
@@ -83,23 +102,29 @@ public record LoadConfig(
     /** The same with another number of clients. */
     public LoadConfig withClients(int count) {
         return new LoadConfig(
-                name, virtualCluster, regions, workload, count, schedule, timeoutNanos);
+                name, virtualCluster, regions, workload, count, schedule, timeoutNanos, lifetime);
     }
 
     /** The same with its clients in other regions. */
     public LoadConfig withRegions(List<String> others) {
         return new LoadConfig(
-                name, virtualCluster, others, workload, clients, schedule, timeoutNanos);
+                name, virtualCluster, others, workload, clients, schedule, timeoutNanos, lifetime);
     }
 
     /** The same, due at other times. */
     public LoadConfig withSchedule(Schedule other) {
         return new LoadConfig(
-                name, virtualCluster, regions, workload, clients, other, timeoutNanos);
+                name, virtualCluster, regions, workload, clients, other, timeoutNanos, lifetime);
     }
 
     /** The same with another time-out. */
     public LoadConfig withTimeout(long nanos) {
-        return new LoadConfig(name, virtualCluster, regions, workload, clients, schedule, nanos);
+        return new LoadConfig(name, virtualCluster, regions, workload, clients, schedule, nanos, lifetime);
+    }
+
+    /** The same with connections that are replaced. */
+    public LoadConfig withLifetime(Lifetime limit) {
+        return new LoadConfig(
+                name, virtualCluster, regions, workload, clients, schedule, timeoutNanos, Optional.of(limit));
     }
 }

@@ -73,6 +73,9 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
 
     private ClientConfig config;
 
+    /** Whether the connection is to be replaced before the next operation. */
+    private boolean isExpired;
+
     /** How far the load is. */
     private enum Phase {
         /** Operations become due. */
@@ -89,6 +92,7 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
                     Overdue,
                     TimedOut,
                     Thought,
+                    Expired,
                     Stop,
                     End,
                     Reconnect,
@@ -153,6 +157,12 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
         INSTANCE
     }
 
+    /** The connection has reached its lifetime. */
+    @TraceName("client.expired")
+    private enum Expired implements Command {
+        INSTANCE
+    }
+
     private SqlClient(
             ActorContext<Command> context,
             TimerScheduler<Command> timers,
@@ -196,6 +206,7 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
                 .onMessage(Connection.Signal.class, signal -> onSignal(signal))
                 .onMessage(TimedOut.class, timedOut -> onTimedOut())
                 .onMessage(Thought.class, thought -> onThought())
+                .onMessage(Expired.class, expired -> onExpired())
                 .build();
     }
 
@@ -294,7 +305,23 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
         }
     }
 
+    private void startLifetime(LoadConfig.Lifetime lifetime) {
+        long jitterNanos =
+                services.random("lifetime." + config.name()).nextLong(lifetime.jitterNanos() + 1);
+        timers.startSingleTimer(
+                Expired.INSTANCE, Duration.ofNanos(lifetime.maxNanos() - jitterNanos));
+    }
+
+    private Behavior<Command> onExpired() {
+        isExpired = true;
+        sendNext();
+        return this;
+    }
+
     private void sendNext() {
+        if (isExpired && running.isEmpty() && connection.isReady()) {
+            connection.open("");
+        }
         if (running.isPresent() || backlog.isEmpty()) {
             return;
         }
@@ -498,6 +525,8 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
         if (connection.isReady() && !wasReady) {
             config = connection.config();
             recorder.connected(config, connection.node(), sinceZero());
+            isExpired = false;
+            config.load().lifetime().ifPresent(this::startLifetime);
         }
         // Who asks for a connection and is refused has an error; the next operation tries again.
         if (refusal.isPresent() && !backlog.isEmpty()) {
