@@ -155,8 +155,16 @@ public sealed interface KvRequest {
         }
     }
 
-    /** Moves replicas and the lease to random nodes that suit the range's zone no worse. */
-    record Scatter(Key key) implements Relocation {
+    /**
+     * Moves replicas and the lease to nodes that suit the range's zone no worse.
+     *
+     * @param order the nodes, the preferred first; empty for a random order
+     */
+    record Scatter(Key key, List<NodeId> order) implements Relocation {
+        public Scatter(Key key) {
+            this(key, List.of());
+        }
+
         @Override
         public AdminOperation operation() {
             return AdminOperation.ADMIN_SCATTER;

@@ -33,6 +33,7 @@ public sealed interface KvResponse {
      * @param versionCount versions of all keys, tombstones included
      * @param liveBytes keys and newest values of the live keys
      * @param totalBytes keys, timestamps and values of all versions
+     * @param firstPadding the first key of {@link io.biplane.base.key.Padding}
      */
     record RangeInfo(
             RangeDescriptor descriptor,
@@ -41,7 +42,8 @@ public sealed interface KvResponse {
             long liveCount,
             long versionCount,
             long liveBytes,
-            long totalBytes)
+            long totalBytes,
+            Optional<Key> firstPadding)
             implements KvResponse {}
 
     /**

@@ -124,7 +124,10 @@ public final class BatchCodec {
                         .varint(move.to().value());
             case KvRequest.RelocateLease move ->
                 out.u8(RELOCATE_LEASE).varKey(move.key()).varint(move.to().value());
-            case KvRequest.Scatter scatter -> out.u8(SCATTER).varKey(scatter.key());
+            case KvRequest.Scatter scatter ->
+                out.u8(SCATTER)
+                        .varKey(scatter.key())
+                        .list(scatter.order(), node -> out.varint(node.value()));
             case KvRequest.Feed feed -> {
                 out.u8(FEED)
                         .varSpan(feed.span())
@@ -234,7 +237,8 @@ public final class BatchCodec {
                         in.varKey(), new NodeId(in.varint32()), new NodeId(in.varint32()));
             case RELOCATE_LEASE ->
                 new KvRequest.RelocateLease(in.varKey(), new NodeId(in.varint32()));
-            case SCATTER -> new KvRequest.Scatter(in.varKey());
+            case SCATTER ->
+                new KvRequest.Scatter(in.varKey(), in.list(() -> new NodeId(in.varint32())));
             case FEED ->
                 new KvRequest.Feed(
                         in.varSpan(),

@@ -145,6 +145,7 @@ public final class ReplyCodec {
                         .varint(info.versionCount())
                         .varint(info.liveBytes())
                         .varint(info.totalBytes());
+                writeResume(out, info.firstPadding());
             }
         }
     }
@@ -249,7 +250,8 @@ public final class ReplyCodec {
                         in.varint(),
                         in.varint(),
                         in.varint(),
-                        in.varint());
+                        in.varint(),
+                        readResume(in));
             default ->
                 throw new CorruptDataException(Reason.MALFORMED, "no response of kind " + kind);
         };

@@ -2,6 +2,7 @@ package io.biplane.kv.keys;
 
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
+import io.biplane.base.key.Padding;
 import io.biplane.base.key.Span;
 
 import java.nio.ByteBuffer;
@@ -29,6 +30,10 @@ public final class KeyPrinter {
         }
         if (key.compareTo(Key.MAX) >= 0) {
             return "/Max";
+        }
+        if (Padding.isKey(key)) {
+            return print(Padding.anchor(key)) + "/Padding/" + Padding.group(key) + "/"
+                    + Padding.number(key);
         }
         if (key.compareTo(Keyspace.TENANTS_START) >= 0) {
             return tenant(key);

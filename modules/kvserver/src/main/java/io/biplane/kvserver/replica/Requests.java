@@ -555,7 +555,8 @@ final class Requests {
                         held.liveKeys(),
                         held.versions(),
                         held.liveBytes(),
-                        held.totalBytes())),
+                        held.totalBytes(),
+                        context.engine().firstPadding(range.span()))),
                 now);
     }
 

@@ -178,13 +178,19 @@ final class Relocations implements StoreQueue {
             case KvRequest.RelocateReplica move -> relocateReplica(move, range, pool);
             case KvRequest.RelocateLease(var _, NodeId to) ->
                 range.hasVoterOn(to) ? relocateLease(to, pool) : noVoter(range, to);
-            case KvRequest.Scatter _ -> scatter(pending, range, configs.of(range), pool);
+            case KvRequest.Scatter(var _, List<NodeId> order) ->
+                scatter(
+                        order.isEmpty()
+                                ? randomOrder(pending.execute.batch().txn(), range.id())
+                                : node -> order.contains(node) ? order.indexOf(node) : order.size(),
+                        range,
+                        configs.of(range),
+                        pool);
         };
     }
 
     private Step scatter(
-            Pending pending, RangeDescriptor range, SpanConfig config, StorePool pool) {
-        ToLongFunction<NodeId> rank = randomOrder(pending.execute.batch().txn(), range.id());
+            ToLongFunction<NodeId> rank, RangeDescriptor range, SpanConfig config, StorePool pool) {
         return new Allocator(pool, range, config)
                 .scatter(rank)
                 .<Step>map(Change::new)

@@ -1,5 +1,6 @@
 package io.biplane.node.supervisor;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.kernel.trace.TraceName;
@@ -7,10 +8,12 @@ import io.biplane.kvserver.liveness.Membership;
 import io.biplane.node.drain.DrainListener;
 import io.biplane.node.drain.DrainOptions;
 import io.biplane.sql.session.StatementResult;
+import io.biplane.sqlserver.context.Ranges;
 import io.biplane.sqlserver.port.PortProtocol;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * What an operator at the machine may ask of a node's process: the command line's side door.
@@ -68,6 +71,11 @@ public interface NodeCommand {
      */
     @TraceName("node.set-membership")
     record SetMembership(NodeId node, Membership membership, Runnable stored)
+            implements SystemClusterSupervisor.Command {}
+
+    /** Splits or moves ranges in the system cluster's name, at keys that SQL cannot name. */
+    @TraceName("node.administer-ranges")
+    record AdministerRanges(Function<Ranges, Promise<?>> work)
             implements SystemClusterSupervisor.Command {}
 
     /** Asks this node, which holds the lease, to hand it over. */

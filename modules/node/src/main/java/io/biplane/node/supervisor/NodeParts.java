@@ -48,6 +48,8 @@ import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.settings.version.VersionRules;
+import io.biplane.sqlserver.backfill.BackfillService;
+import io.biplane.sqlserver.backfill.DistributedPass;
 import io.biplane.sqlserver.connect.ConnectProtocol;
 import io.biplane.sqlserver.connect.RoutingTable;
 import io.biplane.sqlserver.context.CoordinatorClient;
@@ -297,7 +299,8 @@ final class NodeParts {
                                 new ProducerService(),
                                 new ProcessorService(),
                                 new BackupService(),
-                                new RestoreService())),
+                                new RestoreService(),
+                                new BackfillService(SqlCostModel.defaults().rowNanos()))),
                 SqlCostModel.defaults(),
                 services,
                 List.of(
@@ -305,7 +308,8 @@ final class NodeParts {
                         new RestoreJob(),
                         new ReaderJob(),
                         new GcJob(),
-                        new SchemaChangeJob(SqlCostModel.defaults().rowNanos()),
+                        new SchemaChangeJob(
+                                SqlCostModel.defaults().rowNanos(), DistributedPass::run),
                         new RowTtlJob(SqlCostModel.defaults().rowNanos()),
                         new MigrationJob(),
                         new ProducerJob(),
@@ -445,6 +449,13 @@ final class NodeParts {
                 "membership-" + statements);
         kv.liveness()
                 .tell(new NodeLiveness.SetMembership(request.node(), request.membership(), stored));
+    }
+
+    void administerRanges(NodeCommand.AdministerRanges request) {
+        statements++;
+        context.spawn(
+                RangeAdmin.create(systemPort(), clock.nodes(), request),
+                "range-admin-" + statements);
     }
 
     /** Starts the port with the first message: most simulated nodes have none. */

@@ -257,6 +257,7 @@ public final class SystemClusterSupervisor {
                 .onMessage(ForStatus.class, this::onForStatus)
                 .onMessage(NodeCommand.CrashTenant.class, this::onCrashTenant)
                 .onMessage(NodeCommand.SetMembership.class, this::onSetMembership)
+                .onMessage(NodeCommand.AdministerRanges.class, this::onAdministerRanges)
                 .onMessage(NodeCommand.TransferLease.class, this::onTransferLease)
                 .onMessage(NodeCommand.TransferLeadership.class, this::onTransferLeadership)
                 .onSignal(ChildFailed.class, this::onPartFailed);
@@ -379,6 +380,11 @@ public final class SystemClusterSupervisor {
 
     private Behavior<Command> onSetMembership(NodeCommand.SetMembership request) {
         parts.setMembership(request);
+        return Behaviors.same();
+    }
+
+    private Behavior<Command> onAdministerRanges(NodeCommand.AdministerRanges request) {
+        parts.administerRanges(request);
         return Behaviors.same();
     }
 

@@ -7,9 +7,9 @@ import io.biplane.base.key.Timestamp;
 import io.biplane.recovery.format.Coverage;
 import io.biplane.recovery.format.Fields;
 import io.biplane.recovery.format.Metadata;
-import io.biplane.recovery.progress.SpanSet;
 import io.biplane.sql.types.KeyEncoding;
 import io.biplane.sqlserver.bulk.BulkKv;
+import io.biplane.sqlserver.bulk.SpanSet;
 import io.biplane.sqlserver.record.JobRecord;
 
 import java.util.List;

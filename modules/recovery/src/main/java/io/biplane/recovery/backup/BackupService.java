@@ -5,9 +5,9 @@ import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.key.Span;
 import io.biplane.recovery.collection.BackupCollection;
-import io.biplane.recovery.progress.JobNodes;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.rpc.JobNodes;
 import io.biplane.sqlserver.rpc.RpcService;
 
 import org.jspecify.annotations.NullMarked;

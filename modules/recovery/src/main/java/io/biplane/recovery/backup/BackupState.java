@@ -6,7 +6,7 @@ import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.recovery.format.Counts;
 import io.biplane.recovery.format.DataFile;
-import io.biplane.recovery.progress.SpanSet;
+import io.biplane.sqlserver.bulk.SpanSet;
 import io.biplane.sqlserver.record.JobRecord;
 
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.biplane.recovery.backup;
 
 import io.biplane.base.async.Promise;
+import io.biplane.base.async.Workers;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.api.KeyVersion;
@@ -8,7 +9,6 @@ import io.biplane.kv.keys.TenantKeys;
 import io.biplane.recovery.format.Coverage;
 import io.biplane.recovery.format.Metadata;
 import io.biplane.recovery.format.Versions;
-import io.biplane.recovery.progress.Workers;
 import io.biplane.sql.catalog.CatalogKeys;
 import io.biplane.sql.catalog.DatabaseDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;

@@ -83,7 +83,7 @@ public final class Failover {
         long retentionJob = new Jobs(context).newId();
         // The reader's time may lie above the failover time.
         return TenantData.dropReader(context, plan.destination())
-                .flatMap(dropped -> context.bulk().fence(plan.destination(), plan.epoch() + 1))
+                .flatMap(dropped -> Reversion.fence(context, plan.destination(), plan.epoch() + 1))
                 .flatMap(fenced -> new Reversion(job, state.failoverTime(), plan.epoch() + 1).run())
                 .flatMap(reverted -> new ReplicatedZones(context, plan.destination())
                         .applyAsOf(state.failoverTime()))

@@ -3,6 +3,8 @@ package io.biplane.recovery.failover;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
+import io.biplane.base.async.Workers;
+import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
@@ -11,9 +13,11 @@ import io.biplane.kv.keys.TenantKeys;
 import io.biplane.recovery.ingestion.IngestionPlan;
 import io.biplane.recovery.ingestion.IngestionState;
 import io.biplane.recovery.ingestion.Ingestions;
-import io.biplane.recovery.progress.SpanSet;
-import io.biplane.recovery.progress.Workers;
+import io.biplane.sqlserver.bulk.BulkKv;
+import io.biplane.sqlserver.bulk.SpanSet;
 import io.biplane.sqlserver.change.ReplicationMeasurement;
+import io.biplane.sqlserver.context.ControlContext;
+import io.biplane.sqlserver.context.Ranges;
 import io.biplane.sqlserver.job.JobContext;
 import io.biplane.sqlserver.record.SystemTables;
 
@@ -23,8 +27,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Removes the destination's versions above a time, several ranges at once. It continues from the
- * spans that {@link IngestionState#reverted} lists, and sends nothing once that lists all.
+ * Removes the destination's versions above a time, many ranges at once. It continues from the spans
+ * that {@link IngestionState#reverted} lists, and sends nothing once that lists all.
  */
 final class Reversion {
     /** Source: docs/reference/cockroachdb-replication.md §5. */
@@ -53,9 +57,21 @@ final class Reversion {
         return job.control()
                 .ranges()
                 .descriptors(all)
-                .flatMap(ranges -> Workers.forEach(pieces(all, ranges), this::revertPiece))
+                .flatMap(ranges ->
+                        Workers.forEach(pieces(all, ranges), Ranges.CONCURRENCY, this::revertPiece))
                 .flatMap(reverted -> save())
-                .flatMap(saved -> job.control().bulk().fence(plan.destination(), epoch + 1));
+                .flatMap(saved -> fence(job.control(), plan.destination(), epoch + 1));
+    }
+
+    /** {@link BulkKv#fence(TenantId, long)}, for many ranges at once. */
+    static Promise<Unit> fence(ControlContext context, TenantId tenant, long epoch) {
+        Span all = TenantKeys.span(tenant);
+        return context.ranges()
+                .descriptors(all)
+                .flatMap(ranges -> Workers.forEach(
+                        ranges,
+                        Ranges.CONCURRENCY,
+                        range -> context.bulk().fence(all.intersection(range.span()), epoch)));
     }
 
     private List<Span> pieces(Span all, List<RangeDescriptor> ranges) {

@@ -4,6 +4,7 @@ import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.codec.DeclaredLength;
 import io.biplane.base.key.Key;
+import io.biplane.base.key.Padding;
 import io.biplane.kv.api.KeyVersion;
 import io.biplane.kv.keys.OrderedNumbers;
 
@@ -29,13 +30,15 @@ public record Counts(long rows, long indexEntries, long bytes) {
     public static Counts of(List<KeyVersion> versions, Key tablePrefix, long primaryIndexId) {
         Key primary = OrderedNumbers.append(tablePrefix, primaryIndexId);
         long rows = 0;
+        long padding = 0;
         long bytes = 0;
         for (KeyVersion version : versions) {
-            rows += version.key().startsWith(primary) ? 1 : 0;
+            padding += Padding.isKey(version.key()) ? 1 : 0;
+            rows += version.key().startsWith(primary) && !Padding.isKey(version.key()) ? 1 : 0;
             bytes += version.key().length();
             bytes += version.value().map(DeclaredLength::of).orElse(0);
         }
-        return new Counts(rows, versions.size() - rows, bytes);
+        return new Counts(rows, versions.size() - rows - padding, bytes);
     }
 
     /** The simulated CPU time of encoding or decoding a file of this size. */

@@ -1,9 +1,7 @@
 /**
  * How a job works through a list of spans and resumes after an interruption.
  *
- * <p>Entry types: {@link io.biplane.recovery.progress.Workers} runs several pieces at once,
- * {@link io.biplane.recovery.progress.SpanSet} records those that are done, and
- * {@link io.biplane.recovery.progress.Checkpoints} stores that record.
+ * <p>Entry type: {@link io.biplane.recovery.progress.Checkpoints}.
  *
  * <p>Invariant: progress is a set of spans. Pieces finish out of order, so one high-water mark
  * would skip work, and range ids would not survive a split.

@@ -3,6 +3,7 @@ package io.biplane.recovery.restore;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
+import io.biplane.base.async.Workers;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.api.KeyVersion;
@@ -14,13 +15,12 @@ import io.biplane.recovery.format.Counts;
 import io.biplane.recovery.format.DataFile;
 import io.biplane.recovery.format.Versions;
 import io.biplane.recovery.progress.Checkpoints;
-import io.biplane.recovery.progress.JobNodes;
-import io.biplane.recovery.progress.SpanSet;
-import io.biplane.recovery.progress.Workers;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.IndexDescriptor;
 import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sqlserver.bulk.SpanSet;
 import io.biplane.sqlserver.job.JobContext;
+import io.biplane.sqlserver.rpc.JobNodes;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -176,8 +176,11 @@ final class Ingestion {
         Function<List<Piece>, Key> firstKey = range -> range.getFirst().target().start();
         Promise<Unit> split = state.isSpread()
                 ? Promise.done()
-                : RestoreRanges.create(
-                                job.control(), ranges.stream().map(firstKey).toList())
+                : job.control()
+                        .ranges()
+                        .spread(
+                                ranges.stream().map(firstKey).toList(),
+                                job.control().server().clock().now())
                         .then(_ -> state.beginSpreading())
                         .andThen(checkpoints::save);
         return split.andThen(() -> JobNodes.find(job.control(), RestoreService.NAME))

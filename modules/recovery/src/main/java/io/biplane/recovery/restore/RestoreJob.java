@@ -9,7 +9,6 @@ import io.biplane.recovery.collection.Chain;
 import io.biplane.recovery.collection.Layer;
 import io.biplane.recovery.format.Counts;
 import io.biplane.recovery.format.Metadata;
-import io.biplane.recovery.progress.JobNodes;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.ddl.CatalogImport;
 import io.biplane.sql.error.SqlError;
@@ -24,6 +23,7 @@ import io.biplane.sqlserver.job.JobType;
 import io.biplane.sqlserver.job.Jobs;
 import io.biplane.sqlserver.record.JobProgress;
 import io.biplane.sqlserver.record.JobRecord;
+import io.biplane.sqlserver.rpc.JobNodes;
 import io.biplane.sqlserver.system.LeaseHolders;
 import io.biplane.sqlserver.system.Transactions;
 

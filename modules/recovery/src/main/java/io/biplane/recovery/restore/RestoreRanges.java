@@ -1,18 +1,10 @@
 package io.biplane.recovery.restore;
 
-import io.biplane.base.async.Async;
-import io.biplane.base.async.Promise;
-import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
-import io.biplane.base.key.Timestamp;
 import io.biplane.recovery.format.DataFile;
-import io.biplane.recovery.progress.Workers;
-import io.biplane.sql.error.SqlError;
-import io.biplane.sqlserver.context.ControlContext;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
@@ -28,8 +20,6 @@ final class RestoreRanges {
 
     /** Our choice: enough for every node to get some of the scattered leases. */
     private static final int RANGES_PER_NODE = 8;
-
-    private static final Duration ENFORCED = Duration.ofHours(1);
 
     private RestoreRanges() {}
 
@@ -52,20 +42,5 @@ final class RestoreRanges {
             bytes += file.counts().bytes();
         }
         return starts;
-    }
-
-    /** Splits at the keys and scatters the ranges. A refusal only costs throughput. */
-    static Promise<Unit> create(ControlContext context, List<Key> keys) {
-        Timestamp until = context.server().clock().now().plusNanos(ENFORCED.toNanos());
-        return Async.each(
-                        keys,
-                        key -> context.ranges()
-                                .split(key, until)
-                                .recover(SqlError.class, _ -> Promise.done()))
-                .andThen(() -> Workers.forEach(
-                        keys,
-                        key -> context.ranges()
-                                .scatter(key)
-                                .recover(SqlError.class, _ -> Promise.done())));
     }
 }

@@ -4,7 +4,7 @@ import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.key.Span;
 import io.biplane.recovery.format.Counts;
-import io.biplane.recovery.progress.SpanSet;
+import io.biplane.sqlserver.bulk.SpanSet;
 import io.biplane.sqlserver.record.JobRecord;
 
 import java.util.List;

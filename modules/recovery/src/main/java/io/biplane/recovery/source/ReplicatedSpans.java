@@ -5,8 +5,8 @@ import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.keys.SpanConfigKeys;
 import io.biplane.kv.keys.TenantKeys;
-import io.biplane.recovery.progress.SpanSet;
 import io.biplane.sqlserver.bulk.ProtectedTimestamps;
+import io.biplane.sqlserver.bulk.SpanSet;
 import io.biplane.sqlserver.record.JobTable;
 import io.biplane.sqlserver.record.SystemTables;
 

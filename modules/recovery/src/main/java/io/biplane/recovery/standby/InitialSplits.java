@@ -7,7 +7,6 @@ import io.biplane.base.key.Key;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.recovery.ingestion.IngestionPlan;
-import io.biplane.recovery.progress.Workers;
 import io.biplane.recovery.source.ReplicatedSpans;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sqlserver.bulk.BulkKv;
@@ -43,7 +42,7 @@ final class InitialSplits {
         return TenantData.splitOff(context, plan.destination())
                 .andThen(() -> removeLeftovers(context, plan))
                 .andThen(() -> Async.each(keys, key -> context.ranges().split(key, until)))
-                .andThen(() -> Workers.forEach(keys, key -> scatter(context, key)));
+                .andThen(() -> context.ranges().scatterEvenly(keys));
     }
 
     /**
@@ -58,13 +57,5 @@ final class InitialSplits {
                         SqlError.class,
                         error -> BulkKv.isFenced(error) ? Promise.done() : Promise.failed(error))
                 .flatMap(removed -> context.bulk().fence(plan.destination(), plan.epoch()));
-    }
-
-    /** A range that stays where it is only costs throughput, so a failure is ignored. */
-    private static Promise<Unit> scatter(ControlContext context, Key key) {
-        return context.ranges()
-                .scatter(key)
-                .unit()
-                .recover(SqlError.class, error -> Promise.done());
     }
 }

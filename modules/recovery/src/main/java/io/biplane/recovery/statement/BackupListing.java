@@ -1,11 +1,11 @@
 package io.biplane.recovery.statement;
 
 import io.biplane.base.async.Promise;
+import io.biplane.base.async.Workers;
 import io.biplane.recovery.collection.BackupCollection;
 import io.biplane.recovery.collection.Layer;
 import io.biplane.recovery.format.Counts;
 import io.biplane.recovery.format.Manifest;
-import io.biplane.recovery.progress.Workers;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.ast.BackupStatement;
 import io.biplane.sql.catalog.CatalogSnapshot;

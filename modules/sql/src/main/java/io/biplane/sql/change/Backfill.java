@@ -5,6 +5,7 @@ import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.sql.bind.Binder;
 import io.biplane.sql.catalog.ColumnDescriptor;
+import io.biplane.sql.catalog.Computed;
 import io.biplane.sql.catalog.ElementState;
 import io.biplane.sql.catalog.PendingChange;
 import io.biplane.sql.catalog.StoredTable;
@@ -65,14 +66,27 @@ public final class Backfill {
 
     /** Whether any row can need it. */
     public boolean isNeeded() {
-        return fillsColumns()
-                || derived.computed().stream()
-                        .anyMatch(set -> !table.column(set.ordinal()).isPublic())
+        return rewritesRows()
                 || table.indexes().stream()
                         .anyMatch(index -> index.state() == ElementState.WRITE_ONLY)
+                || derived.computed().stream()
+                        .anyMatch(set -> !table.column(set.ordinal()).isPublic())
+                || table.columns().stream()
+                        .anyMatch(column ->
+                                !column.isPublic() && change.notNull().contains(column.id()));
+    }
+
+    /** Whether it adds or removes a value that the primary index stores in CockroachDB. */
+    public boolean rewritesRows() {
+        return fillsColumns()
                 || table.columns().stream()
                         .anyMatch(column -> column.state() == ElementState.DELETE_ONLY
-                                || (!column.isPublic() && change.notNull().contains(column.id())));
+                                || (!column.isPublic()
+                                        && column.computed()
+                                                .map(Computed::form)
+                                                .filter(form -> form == Computed.Form.STORED
+                                                        || form == Computed.Form.CONVERSION)
+                                                .isPresent()));
     }
 
     public boolean fillsColumns() {

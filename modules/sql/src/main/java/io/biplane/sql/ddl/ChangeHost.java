@@ -2,10 +2,10 @@ package io.biplane.sql.ddl;
 
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
+import io.biplane.base.key.Key;
 import io.biplane.sql.admin.DroppedData;
+import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.TxnPriority;
-import io.biplane.sql.scalar.EvalContext;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -16,7 +16,7 @@ import java.util.function.Function;
  * transaction that has created the table.
  */
 @NullMarked
-public interface ChangeHost {
+public interface ChangeHost extends ChunkHost {
     /**
      * How far a change has come.
      *
@@ -38,20 +38,24 @@ public interface ChangeHost {
     /** Whether a step has published the change. */
     boolean isPublished();
 
-    /** Runs {@code body} in a transaction of low admission priority and commits it, once. */
-    <T> Promise<T> write(TxnPriority priority, Function<KvTransaction, Promise<T>> body);
-
     /** Runs {@code body} on one snapshot, and again if that has to move. */
     <T> Promise<T> read(Function<KvTransaction, Promise<T>> body);
 
     /** Completes when no SQL server can write by a descriptor that was replaced before the call. */
     Promise<Unit> awaitLeases();
 
-    /** Accounts for the CPU time of that many rows. */
-    Promise<Unit> work(int rows);
+    /**
+     * A pass over a table in one phase.
+     *
+     * @param isBackfill false for a validation, which only reads the table's padding
+     * @param rowsEnd rows from this key on need no backfill
+     */
+    record Pass(StoredTable table, Progress progress, boolean isBackfill, Key rowsEnd) {}
 
-    /** For defaults, index predicates and CHECK constraints. */
-    EvalContext eval();
+    /** Runs a pass on the nodes that hold a large table. False if the table is small. */
+    default Promise<Boolean> distribute(Pass pass) {
+        return Promise.ready(false);
+    }
 
     DroppedData dropped();
 }

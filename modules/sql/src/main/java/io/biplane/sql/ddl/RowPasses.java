@@ -8,17 +8,13 @@ import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.sql.catalog.CatalogSnapshot;
-import io.biplane.sql.catalog.DescriptorCodec;
 import io.biplane.sql.catalog.PendingChange;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.change.Backfill;
 import io.biplane.sql.change.ConstraintValidator;
-import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvTransaction;
-import io.biplane.sql.exec.RowLock;
 import io.biplane.sql.exec.ScanPage;
-import io.biplane.sql.exec.TxnPriority;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -27,21 +23,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/**
- * The passes over a table's rows in one phase of a schema change. A backfill is a series of
- * ordinary transactions, one per chunk, so it is serializable with the clients' writes. It yields
- * in conflicts: a chunk that loses is halved, and only a chunk of one row takes a lock.
- */
+/** The passes over a table's rows in one phase of a schema change. */
 @NullMarked
 final class RowPasses {
-    /** Most rows of a chunk, and rows between checkpoints. Our choice. */
-    private static final int CHUNK_ROWS = 1_000;
-
-    /** Conflicts in a row after which the attempt fails, and the job resumes later. */
-    private static final int CONFLICTS_MAX = 100;
+    /** Rows of a page, and between checkpoints. */
+    private static final int CHUNK_ROWS = BackfillChunks.ROWS_MAX;
 
     private static final int CURSOR_FORMAT = 1;
-    private static final RowLock SHARED = new RowLock(RowLock.Strength.SHARED, RowLock.Wait.BLOCK);
 
     private final ChangeHost host;
     private final Key tenantPrefix;
@@ -49,9 +37,8 @@ final class RowPasses {
     private final PendingChange change;
     private final ChangeHost.Progress progress;
     private final Backfill backfill;
+    private final BackfillChunks chunks;
 
-    private int chunkRows = CHUNK_ROWS;
-    private int conflicts;
     private long rowsDone;
     private long rowsAtCheckpoint;
 
@@ -66,7 +53,8 @@ final class RowPasses {
         this.stored = new StoredTable(tenantPrefix, table);
         this.change = table.change().orElseThrow();
         this.progress = progress;
-        this.backfill = new Backfill(stored, new BackfillSequences(host.eval()).eval());
+        this.chunks = new BackfillChunks(host, stored);
+        this.backfill = chunks.backfill();
     }
 
     /** Runs the backfill from its last checkpoint. */
@@ -76,29 +64,37 @@ final class RowPasses {
         }
         Key start = stored.primary().prefix();
         byte[] cursor = host.cursor();
-        if (cursor.length > 0) {
+        if (cursor.length > 0 && cursor[0] == CURSOR_FORMAT) {
             ByteReader in = new ByteReader(cursor);
             in.version(CURSOR_FORMAT);
             rowsDone = in.varint();
             rowsAtCheckpoint = rowsDone;
             start = start.append(in.varBytes());
         }
-        return backfillFrom(start);
+        return backfillFrom(start, true);
     }
 
     /** Rows beyond today's last one are written by servers that know the change. */
-    private Promise<Unit> backfillFrom(Key start) {
+    private Promise<Unit> backfillFrom(Key start, boolean isFirst) {
         return host.read(transaction -> lastKey(transaction, stored.primary().span()))
-                .flatMap(last -> last.isEmpty() || last.get().compareTo(start) < 0
-                        ? Promise.done()
-                        : chunks(new Span(start, last.get().next())))
+                .map(last -> last.map(Key::next).orElse(Key.MIN))
+                .flatMap(end -> (isFirst ? distribute(true, end) : Promise.ready(false))
+                        .flatMap(isDone -> isDone || end.compareTo(start) <= 0
+                                ? Promise.done()
+                                : Async.pages(
+                                        new Span(start, end),
+                                        rest -> chunks.next(rest).flatMap(this::onWritten))))
                 .flatMap(done -> backfill.fillsColumns()
                         ? all((rows, transaction) ->
                                 Promise.ready(rows.stream().allMatch(backfill::isFilled)))
                         : Promise.ready(true))
                 .flatMap(isFilled -> isFilled
                         ? Promise.done()
-                        : backfillFrom(stored.primary().prefix()));
+                        : backfillFrom(stored.primary().prefix(), false));
+    }
+
+    private Promise<Boolean> distribute(boolean isBackfill, Key rowsEnd) {
+        return host.distribute(new ChangeHost.Pass(stored, progress, isBackfill, rowsEnd));
     }
 
     private static Promise<Optional<Key>> lastKey(KvTransaction transaction, Span span) {
@@ -112,44 +108,7 @@ final class RowPasses {
                                         page.rows().stream().findFirst().map(ScanPage.Pair::key))));
     }
 
-    private Promise<Unit> chunks(Span all) {
-        return Async.pages(all, this::writeChunk);
-    }
-
-    private Promise<Optional<Span>> writeChunk(Span rest) {
-        return host.write(
-                        chunkRows == 1 ? TxnPriority.NORMAL : TxnPriority.LOW,
-                        transaction -> chunk(transaction, rest))
-                .flatMap(this::onWritten)
-                .recover(SqlError.class, error -> onFailed(error, rest));
-    }
-
-    /**
-     * It reads the descriptor, so the chunk of a superseded attempt cannot commit in a later phase.
-     */
-    private Promise<ScanPage> chunk(KvTransaction transaction, Span rest) {
-        boolean isLocking = chunkRows == 1;
-
-        return transaction
-                .get(List.of(stored.guardKey()))
-                .then(values -> SchemaChanger.checkStill(
-                        values.get(0).map(DescriptorCodec::decode), change))
-                .flatMap(values -> isLocking
-                        ? transaction.scan(rest, 1, false, SHARED)
-                        : transaction.scan(rest, chunkRows, false))
-                .flatMap(page -> {
-                    if (page.resume().isEmpty()) {
-                        chunkRows = Math.max(1, Math.min(chunkRows, page.rows().size()));
-                    }
-                    return host.work(page.rows().size())
-                            .flatMap(worked -> backfill.write(page.rows(), transaction))
-                            .map(written -> page);
-                });
-    }
-
     private Promise<Optional<Span>> onWritten(ScanPage page) {
-        conflicts = 0;
-        chunkRows = Math.min(CHUNK_ROWS, 2 * chunkRows);
         rowsDone += page.rows().size();
         if (page.resume().isEmpty() || rowsDone - rowsAtCheckpoint < CHUNK_ROWS) {
             return Promise.ready(page.resume());
@@ -170,14 +129,6 @@ final class RowPasses {
                 .map(saved -> page.resume());
     }
 
-    private Promise<Optional<Span>> onFailed(SqlError error, Span rest) {
-        if (!error.isRetryable() || ++conflicts == CONFLICTS_MAX) {
-            return Promise.failed(error);
-        }
-        chunkRows = Math.max(1, chunkRows / 2);
-        return Promise.ready(Optional.of(rest));
-    }
-
     /** Checks the new constraints; fails with 23502, 23503 or 23514. */
     Promise<Unit> validate(CatalogSnapshot catalog) {
         TableDescriptor table = stored.descriptor();
@@ -188,11 +139,12 @@ final class RowPasses {
         if (validators.isEmpty() && change.notNull().isEmpty()) {
             return Promise.done();
         }
-        return all((rows, transaction) -> {
+        return distribute(false, Key.MIN)
+                .andThen(() -> all((rows, transaction) -> {
                     rows.forEach(row -> Backfill.checkNotNull(table, row));
                     return Async.each(validators, one -> one.check(rows, transaction, host.eval()))
                             .map(_ -> true);
-                })
+                }))
                 .unit();
     }
 

@@ -1,14 +1,15 @@
 package io.biplane.sql.exec;
 
-import io.biplane.sql.ast.IndexOptions.Partitioning;
-import io.biplane.sql.catalog.TableDescriptor;
-import io.biplane.sql.catalog.StoredTable;
-import io.biplane.sql.catalog.Partition;
-import io.biplane.base.key.Span;
 import io.biplane.base.key.Key;
-import java.util.stream.Stream;
-import java.util.List;
+import io.biplane.base.key.Span;
+import io.biplane.sql.ast.IndexOptions.Partitioning;
+import io.biplane.sql.catalog.Partition;
+import io.biplane.sql.catalog.StoredTable;
+import io.biplane.sql.catalog.TableDescriptor;
+
 import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What one statement did, counted so that the caller can charge virtual CPU time for it. One object
@@ -170,7 +171,8 @@ public final class WorkCounters {
         unread = tables.stream()
                 .filter(table -> table.keyLayout().partitioning() != Partitioning.NONE)
                 .map(table -> new StoredTable(tenantPrefix, table))
-                .flatMap(table -> Stream.concat(Stream.of(table.primary()), table.secondary().stream()))
+                .flatMap(table ->
+                        Stream.concat(Stream.of(table.primary()), table.secondary().stream()))
                 .filter(index -> index.partitions().size() > 1)
                 .<List<Span>>map(index -> new ArrayList<>(
                         index.partitions().stream().map(Partition::span).toList()))

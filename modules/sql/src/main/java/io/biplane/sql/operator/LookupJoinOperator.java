@@ -60,17 +60,19 @@ final class LookupJoinOperator implements Operator {
     }
 
     private Promise<RowBatch> joinMore() {
-        return Async.loop(new ArrayList<Object[]>(), found -> right.next().map(more -> {
-            held.addAll(more.rows());
-            found.addAll(more.rows());
-            isBatchDone = more.isLast() || hasAllMatches(found);
-            if (!isBatchDone && !isStreamed) {
-                return Async.again(found);
-            }
-            List<Object[]> joined = join(found);
-            held.release();
-            return Async.end(new RowBatch(joined, isBatchDone && batch.isLast()));
-        }));
+        return Async.loop(
+                new ArrayList<Object[]>(),
+                found -> right.next().map(more -> {
+                    held.addAll(more.rows());
+                    found.addAll(more.rows());
+                    isBatchDone = more.isLast() || hasAllMatches(found);
+                    if (!isBatchDone && !isStreamed) {
+                        return Async.again(found);
+                    }
+                    List<Object[]> joined = join(found);
+                    held.release();
+                    return Async.end(new RowBatch(joined, isBatchDone && batch.isLast()));
+                }));
     }
 
     /** A semi or anti join needs one match per row. */

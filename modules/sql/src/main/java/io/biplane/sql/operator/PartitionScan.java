@@ -37,14 +37,12 @@ final class PartitionScan implements Operator {
         StoredIndex index = scan.index();
         Optional<String> gateway = context.eval().session().gatewayRegion();
         boolean isPoints = scan.constraint().isPoints(index.keyLength());
-        TreeSet<Key> keys = isPoints
-                ? Spans.prefixes(index, scan.constraint(), context)
-                : new TreeSet<>();
+        TreeSet<Key> keys =
+                isPoints ? Spans.prefixes(index, scan.constraint(), context) : new TreeSet<>();
         if (isPoints && index.isUniqueAcrossRegions()) {
             return unique(scan, keys, gateway, context);
         }
-        List<Span> spans =
-                isPoints ? List.of() : Spans.spans(index, scan.constraint(), context);
+        List<Span> spans = isPoints ? List.of() : Spans.spans(index, scan.constraint(), context);
         PartitionScan all = new PartitionScan();
         for (Partition partition : index.partitions()) {
             Span whole = partition.span();

@@ -148,7 +148,8 @@ final class Spans {
         }
     }
 
-    private static Optional<Edge> edge(Optional<KeyConstraint.Bound> bound, Object[] row, EvalContext context) {
+    private static Optional<Edge> edge(
+            Optional<KeyConstraint.Bound> bound, Object[] row, EvalContext context) {
         return bound.map(found -> new Edge(
                 context.evaluator(found.scalar()).evaluate(row, context), found.isInclusive()));
     }

@@ -303,7 +303,8 @@ public final class Explain {
                 || keys.high().isPresent()
                 || keys.equalities().stream()
                         .skip(lookup.scan().index().firstSearched())
-                        .anyMatch(one -> one.scalars().stream().allMatch(Scalars::isRowIndependent));
+                        .anyMatch(
+                                one -> one.scalars().stream().allMatch(Scalars::isRowIndependent));
         if (isNarrowed) {
             add(depth + 1, "spans: " + keys.text());
         }

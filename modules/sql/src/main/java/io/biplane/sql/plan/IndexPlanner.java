@@ -219,7 +219,8 @@ final class IndexPlanner {
     private static Scalar moved(Scalar scalar, List<Scalar> places) {
         return scalar instanceof Scalar.Column column
                 ? Scalars.shift(
-                        column, ((Scalar.Column) places.get(column.index())).index() - column.index())
+                        column,
+                        ((Scalar.Column) places.get(column.index())).index() - column.index())
                 : Scalars.mapChildren(scalar, child -> moved(child, places));
     }
 }

@@ -1,16 +1,17 @@
 package io.biplane.sql.plan;
 
-import java.util.function.UnaryOperator;
 import io.biplane.sql.scalar.Scalar;
 import io.biplane.sql.scalar.Scalars;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Which part of a primary key's order a scan has to read: alternatives for the first key columns,
- * then bounds on the next one. All values are computed at execution, in a lookup join from a row of its left side.
+ * then bounds on the next one. All values are computed at execution, in a lookup join from a row of
+ * its left side.
  *
  * @param equalities for each column of the prefix the values it may have
  * @param others constraints of which any may hold instead; they have none themselves

@@ -100,8 +100,7 @@ final class LookupPlanner {
     private static boolean isSearchedByKeys(PlanNode.Scan scan) {
         return scan.constraint().arms().stream()
                 .allMatch(arm -> IntStream.range(
-                                scan.index().firstSearched(),
-                                arm.equalities().size())
+                                scan.index().firstSearched(), arm.equalities().size())
                         .anyMatch(i -> arm.equalities().get(i).scalars().stream()
                                 .anyMatch(LookupPlanner::usesKey)));
     }

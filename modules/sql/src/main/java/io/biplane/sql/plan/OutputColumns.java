@@ -63,7 +63,8 @@ final class OutputColumns {
             case PlanNode.Join join
             when join.kind().isWide() -> both(first(node), of(join.right().input()));
             case PlanNode.LookupJoin join
-            when join.join().kind().isWide() -> both(first(node), of(join.join().right().input()));
+            when join.join().kind().isWide() ->
+                both(first(node), of(join.join().right().input()));
             case PlanNode.Apply apply
             when apply.kind().isWide() -> both(first(node), of(apply.right().input()));
             case PlanNode.Filter _,

@@ -1,8 +1,8 @@
 package io.biplane.sql.plan;
 
-import java.util.Optional;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Walks over {@link PlanNode} trees. */
 final class PlanNodes {

@@ -1,20 +1,20 @@
 package io.biplane.sql.plan;
 
-import io.biplane.sql.typing.Coercion;
-import io.biplane.sql.types.Null;
-import io.biplane.sql.scalar.Scalars;
-import java.util.Optional;
-import java.util.ArrayList;
 import io.biplane.sql.bind.ComputedColumns;
 import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.plan.KeyConstraint.Alternatives;
 import io.biplane.sql.rewrite.FallibleConditions;
 import io.biplane.sql.scalar.Scalar;
+import io.biplane.sql.scalar.Scalars;
+import io.biplane.sql.types.Null;
+import io.biplane.sql.typing.Coercion;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Finds the partitions that can have an entry whose region a statement does not give. */

@@ -124,15 +124,17 @@ class LookupJoinsTest {
                 "x.r = 'west' AND x.id > 3"));
         String x = any(TABLES) + " x";
         String y = any(TABLES) + " y";
-        return "SELECT x.id" + any(List.of(
-                ", y.id, y.a FROM " + x + " JOIN " + y + " ON " + on + " WHERE " + narrow,
-                ", y.id, y.b FROM " + y + ", " + x + " WHERE " + on + " AND " + narrow,
-                ", y.id FROM " + x + " LEFT JOIN " + y + " ON " + on + " WHERE " + narrow,
-                ", y.id, z.id FROM " + x + " JOIN " + y + " ON " + on + " JOIN " + any(TABLES)
-                        + " z ON z.a = y.b WHERE " + narrow,
-                " FROM " + x + " WHERE " + narrow + any(List.of(" AND", " AND NOT"))
-                        + " EXISTS (SELECT 1 FROM " + y + " WHERE " + on + ")",
-                " FROM " + x + " WHERE " + narrow + " AND x.a IN (SELECT b FROM " + y + ")"));
+        return "SELECT x.id"
+                + any(List.of(
+                        ", y.id, y.a FROM " + x + " JOIN " + y + " ON " + on + " WHERE " + narrow,
+                        ", y.id, y.b FROM " + y + ", " + x + " WHERE " + on + " AND " + narrow,
+                        ", y.id FROM " + x + " LEFT JOIN " + y + " ON " + on + " WHERE " + narrow,
+                        ", y.id, z.id FROM " + x + " JOIN " + y + " ON " + on + " JOIN "
+                                + any(TABLES) + " z ON z.a = y.b WHERE " + narrow,
+                        " FROM " + x + " WHERE " + narrow + any(List.of(" AND", " AND NOT"))
+                                + " EXISTS (SELECT 1 FROM " + y + " WHERE " + on + ")",
+                        " FROM " + x + " WHERE " + narrow + " AND x.a IN (SELECT b FROM " + y
+                                + ")"));
     }
 
     private String any(List<String> choices) {

@@ -166,8 +166,13 @@ public final class BulkKv {
      */
     public Promise<Unit> fence(TenantId tenant, long epoch) {
         Invariant.check(!tenant.isSystem(), "the system cluster is to be fenced");
+        return fence(TenantKeys.span(tenant), epoch);
+    }
+
+    /** The same for the ranges of a part of its keys. */
+    public Promise<Unit> fence(Span part, long epoch) {
         return Async.pages(
-                TenantKeys.span(tenant),
+                part,
                 span -> write(new KvRequest.Fence(span, epoch), 0)
                         .map(resume -> resume.map(key -> new Span(key, span.end()))));
     }

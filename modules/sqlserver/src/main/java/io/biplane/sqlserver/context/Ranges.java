@@ -3,12 +3,14 @@ package io.biplane.sqlserver.context;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
+import io.biplane.base.async.Workers;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.address.AddressBook;
+import io.biplane.kv.address.ScatterOrders;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
@@ -25,10 +27,12 @@ import io.biplane.sqlserver.transaction.KvPort;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -37,6 +41,11 @@ import java.util.stream.Collectors;
 public final class Ranges implements RangePort {
     /** Addressing records per scan. Our choice. */
     private static final int PAGE_RECORDS = 1_000;
+
+    /** Ranges that get an admin request at the same time. Our choice. */
+    public static final int CONCURRENCY = 64;
+
+    private static final Duration SPREAD_ENFORCED = Duration.ofHours(1);
 
     private final TenantId tenant;
     private final Function<List<KvRequest>, Promise<BatchReply>> kv;
@@ -91,6 +100,46 @@ public final class Ranges implements RangePort {
                         return info.descriptor().span().end();
                     });
                 });
+    }
+
+    /** The ranges that overlap {@code span} as their leaseholders have them, in key order. */
+    public Promise<List<KvResponse.RangeInfo>> infos(Span span) {
+        TreeMap<Key, KvResponse.RangeInfo> found = new TreeMap<>();
+        return descriptors(span)
+                .flatMap(ranges -> Workers.forEach(
+                        ranges,
+                        CONCURRENCY,
+                        // A range may have split since.
+                        range -> Async.pages(
+                                span.intersection(range.span()).start(),
+                                key -> info(key).map(info -> {
+                                    found.put(key, info);
+                                    return Optional.of(info.descriptor().span().end())
+                                            .filter(span.intersection(range.span())::contains);
+                                }))))
+                .map(_ -> List.copyOf(found.values()));
+    }
+
+    /**
+     * Splits at keys and scatters the new ranges, before a job fills them. A refusal only costs
+     * throughput, and is ignored.
+     */
+    public Promise<Unit> spread(List<Key> keys, Timestamp now) {
+        Timestamp until = now.plusNanos(SPREAD_ENFORCED.toNanos());
+        return Async.each(
+                        keys, key -> split(key, until).recover(SqlError.class, _ -> Promise.done()))
+                .andThen(() -> scatterEvenly(keys));
+    }
+
+    /** Gives each node an even share of the ranges of these keys. A refusal is ignored. */
+    public Promise<Unit> scatterEvenly(List<Key> keys) {
+        ScatterOrders orders = new ScatterOrders(nodes.members(), nodes::locality);
+        return Workers.forEach(
+                keys,
+                CONCURRENCY,
+                key -> send(new KvRequest.Scatter(key, orders.next()))
+                        .unit()
+                        .recover(SqlError.class, _ -> Promise.done()));
     }
 
     private Promise<KvResponse.RangeInfo> info(Key key) {

@@ -11,9 +11,6 @@ import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.exec.TxnPriority;
 import io.biplane.sql.scalar.EvalContext;
-import io.biplane.sql.scalar.Evaluators;
-import io.biplane.sql.scalar.SessionInfo;
-import io.biplane.sql.types.TimestampText;
 import io.biplane.sqlserver.record.JobProgress;
 import io.biplane.sqlserver.system.LeaseHolders;
 
@@ -21,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** What a job that passes over the rows of a table works with. */
-final class JobHost implements ChangeHost {
+class JobHost implements ChangeHost {
     /** Tries of a read. Our choice: its uncertainty ends within a few. */
     private static final int READS_MAX = 100;
 
@@ -91,15 +88,9 @@ final class JobHost implements ChangeHost {
         return job.work(rows * rowNanos);
     }
 
-    /** {@code now()} is the time of the statement, in every attempt. */
     @Override
     public EvalContext eval() {
-        return new EvalContext(
-                new Object[0],
-                job.record().createdAtNanos() / 1_000 - TimestampText.EPOCH_MICROS,
-                job.control().server()::uniqueId,
-                Evaluators.create(),
-                new SessionInfo.Drawing(job.services().random("backfill")));
+        return SchemaChangeJob.eval(job.control().server(), job.record().createdAtNanos());
     }
 
     @Override

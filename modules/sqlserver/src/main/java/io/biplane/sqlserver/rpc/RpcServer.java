@@ -56,6 +56,7 @@ final class RpcServer extends AbstractBehavior<RpcServer.Command> {
         super(context);
         this.kv =
                 new KvPort(setup.kv(), context.messageAdapter(BatchAnswer.class, KvAnswered::new));
+        kv.setBackground(service.isBackground());
         this.coordinator = new CoordinatorClient(
                 kv.tenant(),
                 setup.coordinator(),

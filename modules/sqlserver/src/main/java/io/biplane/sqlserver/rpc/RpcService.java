@@ -15,6 +15,11 @@ public interface RpcService {
         return false;
     }
 
+    /** Whether its requests to the ranges have a low admission priority. */
+    default boolean isBackground() {
+        return false;
+    }
+
     /** The name under which a virtual cluster's server offers a service. */
     static String address(String name, TenantId tenant) {
         return tenant.isSystem() ? name : name + "-" + tenant.value();

@@ -113,6 +113,9 @@ public interface Engine extends AutoCloseable {
      */
     Optional<Key> middleKey(Span span);
 
+    /** The first key of {@link io.biplane.base.key.Padding}, which scans and refreshes skip. */
+    Optional<Key> firstPadding(Span span);
+
     /**
      * A 64-bit digest of all versions in {@code span}, the same on every engine that holds the same
      * versions.

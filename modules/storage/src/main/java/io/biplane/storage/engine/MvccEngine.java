@@ -168,6 +168,11 @@ final class MvccEngine implements Engine {
     }
 
     @Override
+    public Optional<Key> firstPadding(Span span) {
+        return reader.firstPadding(span);
+    }
+
+    @Override
     public Optional<Key> middleKey(Span span) {
         return reader.middleKey(span);
     }

@@ -1,6 +1,7 @@
 package io.biplane.storage.engine;
 
 import io.biplane.base.key.Key;
+import io.biplane.base.key.Padding;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 
@@ -22,6 +23,9 @@ final class MvccReader {
         List<Version> rows = new ArrayList<>();
         long bytes = 0;
         for (VersionChain chain : (reverse ? chains.descendingMap() : chains).values()) {
+            if (Padding.isKey(chain.key())) {
+                continue;
+            }
             volume.cache().read(chain.block());
             int index = chain.indexAtOrBelow(at);
             if (index < 0 || chain.slot(index).tombstone()) {
@@ -47,7 +51,7 @@ final class MvccReader {
 
     Optional<Key> firstChanged(Span span, Timestamp after, Timestamp upTo) {
         for (VersionChain chain : volume.chains(span).values()) {
-            if (changed(chain, after, upTo)) {
+            if (changed(chain, after, upTo) && !Padding.isKey(chain.key())) {
                 return Optional.of(chain.key());
             }
         }
@@ -131,6 +135,10 @@ final class MvccReader {
             }
         }
         return new SpanStatistics(keys, liveKeys, versions, liveBytes, totalBytes);
+    }
+
+    Optional<Key> firstPadding(Span span) {
+        return volume.chains(span).keySet().stream().filter(Padding::isKey).findFirst();
     }
 
     private static long bytes(VersionChain chain) {

@@ -3,6 +3,7 @@ package io.biplane.storage.engine;
 import io.biplane.base.codec.DeclaredLength;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
+import io.biplane.base.key.Padding;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.base.random.SimRandom;
@@ -80,10 +81,10 @@ final class MvccVolume implements Damageable, Disposable {
         block.grow(chain.bytesOf(chain.newest()));
     }
 
-    /** A new key goes where the one before it lies, while there is room. */
+    /** A new key goes where the one before it lies, while there is room. Padding lies apart. */
     private Block blockFor(Key key) {
         Map.Entry<Key, VersionChain> before = versions.lowerEntry(key);
-        return before == null || before.getValue().block().isFull()
+        return before == null || before.getValue().block().isFull() || Padding.isKey(key)
                 ? new Block()
                 : before.getValue().block();
     }

@@ -48,7 +48,7 @@ import java.util.stream.Stream;
 @NullMarked
 public final class PreloadedTable {
     /** Before any reading of any clock. */
-    private static final Timestamp WRITTEN_AT = Timestamp.of(1);
+    static final Timestamp WRITTEN_AT = Timestamp.of(1);
 
     /** As a backup writes large rows. */
     private static final int ROWS_PER_FILE = 8;

@@ -41,7 +41,15 @@ public record LoadConfig(
             int clients,
             Schedule schedule,
             long timeoutNanos) {
-        this(name, virtualCluster, regions, workload, clients, schedule, timeoutNanos, Optional.empty());
+        this(
+                name,
+                virtualCluster,
+                regions,
+                workload,
+                clients,
+                schedule,
+                timeoutNanos,
+                Optional.empty());
     }
 
     public LoadConfig {
@@ -119,12 +127,20 @@ public record LoadConfig(
 
     /** The same with another time-out. */
     public LoadConfig withTimeout(long nanos) {
-        return new LoadConfig(name, virtualCluster, regions, workload, clients, schedule, nanos, lifetime);
+        return new LoadConfig(
+                name, virtualCluster, regions, workload, clients, schedule, nanos, lifetime);
     }
 
     /** The same with connections that are replaced. */
     public LoadConfig withLifetime(Lifetime limit) {
         return new LoadConfig(
-                name, virtualCluster, regions, workload, clients, schedule, timeoutNanos, Optional.of(limit));
+                name,
+                virtualCluster,
+                regions,
+                workload,
+                clients,
+                schedule,
+                timeoutNanos,
+                Optional.of(limit));
     }
 }

@@ -5,6 +5,7 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 
+import io.biplane.base.async.Promise;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
@@ -21,6 +22,7 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.session.StatementResult;
+import io.biplane.sqlserver.context.Ranges;
 import io.biplane.sqlserver.tenant.TenantServerProtocol;
 import io.biplane.testbed.cluster.ClusterObserver.DrainStage;
 import io.biplane.testbed.cluster.ClusterObserver.Refusal;
@@ -36,6 +38,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * One node of a simulated cluster: a machine and the process on it. All methods are control, to be
@@ -492,6 +495,11 @@ public final class SimNode {
             Consumer<Boolean> answer = await(isStored, () -> isStored.accept(false));
             system.tell(new NodeCommand.SetMembership(node, membership, () -> answer.accept(true)));
         });
+    }
+
+    /** Has the node's process work on ranges. Nothing happens when no process runs. */
+    public void administerRanges(Function<Ranges, Promise<?>> work) {
+        process.ifPresent(system -> system.tell(new NodeCommand.AdministerRanges(work)));
     }
 
     void transferLease(RangeId range, NodeId to) {

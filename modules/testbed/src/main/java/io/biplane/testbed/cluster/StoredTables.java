@@ -2,6 +2,7 @@ package io.biplane.testbed.cluster;
 
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
+import io.biplane.base.key.Padding;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.keys.TenantKeys;
@@ -110,7 +111,7 @@ public final class StoredTables {
                         .stream());
     }
 
-    /** The newest values in a span of any number of ranges. */
+    /** The newest values in a span of any number of ranges, without padding. */
     public SortedMap<Key, byte[]> values(Span span) {
         TreeMap<Key, byte[]> values = new TreeMap<>();
         cluster.ranges(span)
@@ -118,14 +119,15 @@ public final class StoredTables {
                         .contents()
                         .values(range, span.intersection(range.span()))
                         .ifPresent(values::putAll));
+        values.keySet().removeIf(Padding::isKey);
         return values;
     }
 
-    /** The values of a span as of a time. */
+    /** The same as of a time. */
     public SortedMap<Key, byte[]> valuesAt(Span span, Timestamp time) {
         TreeMap<Key, Version> newest = new TreeMap<>();
         versions(span)
-                .filter(version -> !version.at().isAfter(time))
+                .filter(version -> !version.at().isAfter(time) && !Padding.isKey(version.key()))
                 .forEach(version -> newest.merge(
                         version.key(),
                         version,

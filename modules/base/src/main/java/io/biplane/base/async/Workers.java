@@ -1,13 +1,13 @@
-package io.biplane.recovery.progress;
+package io.biplane.base.async;
 
-import io.biplane.base.async.Promise;
-import io.biplane.base.async.Unit;
+import org.jspecify.annotations.NullMarked;
 
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
 
 /** Runs an asynchronous action on each item of a list, a few at a time and in list order. */
+@NullMarked
 public final class Workers<T> {
     /** Our choice: enough to overlap the latency of the storage with that of the ranges. */
     private static final int CONCURRENCY = 4;
@@ -28,7 +28,7 @@ public final class Workers<T> {
     }
 
     /** The same with {@code concurrency} actions at a time, at least 1. */
-    static <T> Promise<Unit> forEach(
+    public static <T> Promise<Unit> forEach(
             List<T> items, int concurrency, Function<T, Promise<?>> action) {
         Workers<T> workers = new Workers<>(items.iterator(), action);
         workers.workerCount = concurrency;

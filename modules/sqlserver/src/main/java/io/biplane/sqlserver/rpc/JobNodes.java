@@ -1,8 +1,9 @@
-package io.biplane.recovery.progress;
+package io.biplane.sqlserver.rpc;
 
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
+import io.biplane.base.async.Workers;
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;
 import io.biplane.base.id.NodeId;
@@ -15,7 +16,6 @@ import io.biplane.sql.error.SqlState;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.context.ControlContext;
 import io.biplane.sqlserver.context.CoordinatorPort;
-import io.biplane.sqlserver.rpc.RpcService;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -44,6 +44,9 @@ public final class JobNodes {
 
     /** The request that only asks whether the service answers, and its reply. */
     public static final Bytes PING = Bytes.wrap(new byte[0]);
+
+    private static final SqlError NO_NODE =
+            SqlError.of(SqlState.CONNECTION_FAILURE, "no node can work for the job");
 
     private final ControlContext context;
     private final String service;
@@ -87,8 +90,7 @@ public final class JobNodes {
     public <T> Promise<Unit> run(
             List<T> tasks, Function<T, Key> keyOf, BiFunction<T, Node, Promise<?>> action) {
         if (hosts.isEmpty()) {
-            return Promise.failed(
-                    SqlError.of(SqlState.CONNECTION_FAILURE, "no node can work for the job"));
+            return Promise.failed(NO_NODE);
         }
         TreeMap<String, List<T>> byHost = new TreeMap<>();
         hosts.values().forEach(host -> byHost.put(host, new ArrayList<>()));
@@ -110,6 +112,13 @@ public final class JobNodes {
                 .filter(own -> own.size() < share)
                 .orElseGet(() ->
                         Collections.min(byHost.values(), Comparator.comparingInt(List::size)));
+    }
+
+    /** The service on a node, or on another if that one has not answered. */
+    public Node on(NodeId id) {
+        return hosts.isEmpty()
+                ? _ -> Promise.failed(NO_NODE)
+                : node(hosts.getOrDefault(id, hosts.firstEntry().getValue()));
     }
 
     /** Sends one request to every node. */

@@ -1,4 +1,4 @@
-package io.biplane.recovery.progress;
+package io.biplane.sqlserver.bulk;
 
 import io.biplane.base.codec.ByteReader;
 import io.biplane.base.codec.ByteWriter;

@@ -1,4 +1,4 @@
-package io.biplane.recovery.progress;
+package io.biplane.sqlserver.bulk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
