@@ -58,6 +58,7 @@ final class AdminVerbs {
     private final StepEffects effects;
     private final Waiting waiting;
     private final HandOvers handOvers;
+    private final BackupVerbs backups;
 
     /** All whose decommission has begun. */
     private final List<Leaving> marked = new ArrayList<>();
@@ -73,26 +74,27 @@ final class AdminVerbs {
         this.handOvers = handOvers;
         this.targets = targets;
         this.effects = effects;
+        this.backups = new BackupVerbs(world, waiting);
     }
 
-    void addTo(VerbTable table) {
-        table.add(AdminVerb.Decommission.class, this::decommission);
-        table.add(AdminVerb.Finalize.class, this::finalizeVersion);
-        table.add(AdminVerb.SetSetting.class, this::set);
-        table.add(AdminVerb.Sql.class, this::sql);
-        table.add(AdminVerb.Split.class, this::split);
-        new BackupVerbs(world, waiting).addTo(table);
-        new StreamVerbs(world, waiting).addTo(table);
-        table.add(AdminVerb.TransferLease.class, this::transferLease);
-        table.add(AdminVerb.TransferLeadership.class, this::transferLeadership);
-    }
-
-    void transferLease(AdminVerb.TransferLease transfer, Firing firing) {
-        move(transfer.range(), firing, HandOvers.What.LEASE, SimCluster::transferLease);
-    }
-
-    void transferLeadership(AdminVerb.TransferLeadership transfer, Firing firing) {
-        move(transfer.range(), firing, HandOvers.What.LEADERSHIP, SimCluster::transferLeadership);
+    void begin(AdminVerb verb, Firing firing) {
+        switch (verb) {
+            case AdminVerb.Decommission decommission -> decommission(decommission, firing);
+            case AdminVerb.Finalize finalize -> finalizeVersion(finalize, firing);
+            case AdminVerb.SetSetting setting -> set(setting, firing);
+            case AdminVerb.Sql sql -> sql(sql, firing);
+            case AdminVerb.Split split -> split(split, firing);
+            case AdminVerb.TransferLease lease ->
+                move(lease.range(), firing, HandOvers.What.LEASE, SimCluster::transferLease);
+            case AdminVerb.TransferLeadership leadership ->
+                move(
+                        leadership.range(),
+                        firing,
+                        HandOvers.What.LEADERSHIP,
+                        SimCluster::transferLeadership);
+            case AdminVerb.Backup backup -> backups.begin(backup, firing);
+            case AdminVerb.Restore restore -> backups.begin(restore, firing);
+        }
     }
 
     /**

@@ -58,20 +58,17 @@ final class BackupVerbs {
         this.waiting = waiting;
     }
 
-    void addTo(VerbTable table) {
-        table.add(
-                AdminVerb.Backup.class,
-                (verb, firing) -> new Step(
-                                firing, verb.virtualCluster(), () -> backup(verb, firing), _ -> {})
-                        .enqueue());
-        table.add(
-                AdminVerb.Restore.class,
-                (verb, firing) -> new Step(
-                                firing,
-                                verb.virtualCluster(),
-                                () -> restore(verb, firing),
-                                movingClients(verb, firing))
-                        .enqueue());
+    void begin(AdminVerb.Backup backup, Firing firing) {
+        new Step(firing, backup.virtualCluster(), () -> backup(backup, firing), _ -> {}).enqueue();
+    }
+
+    void begin(AdminVerb.Restore restore, Firing firing) {
+        new Step(
+                        firing,
+                        restore.virtualCluster(),
+                        () -> restore(restore, firing),
+                        movingClients(restore, firing))
+                .enqueue();
     }
 
     /**

@@ -15,10 +15,8 @@ import io.biplane.runner.step.StepEffects;
 import io.biplane.scenario.timeline.ActorName;
 import io.biplane.scenario.timeline.ApplicationFault;
 import io.biplane.scenario.timeline.ClientFault;
-import io.biplane.scenario.timeline.InstanceFault;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.NetworkFault;
-import io.biplane.scenario.timeline.ObjectStoreOutage;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.scenario.timeline.Target;
@@ -63,54 +61,64 @@ final class FaultVerbs {
             Faults faults,
             LastingFaults lasting,
             Function<RangeRef, Optional<PlacedRange>> ranges,
-            World world,
-            CutLinks cuts) {
+            World world) {
         this.faults = faults;
         this.lasting = lasting;
         this.ranges = ranges;
         this.world = world;
-        this.cuts = cuts;
-    }
-
-    /** Those of a run. */
-    static FaultVerbs of(
-            Faults faults,
-            LastingFaults lasting,
-            Function<RangeRef, Optional<PlacedRange>> ranges,
-            World world) {
-        CutLinks cuts = new CutLinks(
+        this.cuts = new CutLinks(
                 world.clusters(), world.loads()::hostsOf, world.simulation()::nowNanos);
-        return new FaultVerbs(faults, lasting, ranges, world, cuts);
     }
 
-    void addTo(VerbTable table) {
-        table.add(NetworkFault.Partition.class, this::partition);
-        table.add(NetworkFault.OneWay.class, this::oneWay);
-        table.add(NetworkFault.Isolate.class, this::isolate);
-        table.add(NetworkFault.SlowNetwork.class, this::slowNetwork);
-        table.add(NetworkFault.HoldPackets.class, this::holdPackets);
-        table.add(NetworkFault.DropConnections.class, this::dropConnections);
-        table.add(NetworkFault.PartitionRing.class, this::partitionRing);
-        table.add(MachineFault.HeapPressure.class, this::pressHeap);
-        table.add(MachineFault.Pause.class, this::pause);
-        table.add(MachineFault.StallActor.class, this::stallActor);
-        table.add(MachineFault.SlowDisk.class, this::slowDisk);
-        table.add(MachineFault.DiskStall.class, this::stallDisk);
-        table.add(MachineFault.DiskFull.class, this::fillDisk);
-        table.add(MachineFault.SyncError.class, this::failSyncs);
-        table.add(MachineFault.LostSync.class, this::loseSyncs);
-        table.add(MachineFault.TornTail.class, this::tearTails);
-        table.add(MachineFault.DamageDisk.class, this::damageDisk);
-        table.add(MachineFault.SlowCpu.class, this::slowCpu);
-        table.add(MachineFault.LoseCores.class, this::loseCores);
-        table.add(ProcessVerb.CrashSqlServer.class, this::crashServers);
-        table.add(ClientFault.PauseClients.class, this::pauseClients);
-        table.add(ClientFault.ConnectionStorm.class, this::reconnectAll);
-        table.add(ApplicationFault.class, FaultVerbs::recordApplicationFault);
-        table.add(InstanceFault.class, new InstanceVerbs(faults, lasting, world)::begin);
-        table.add(ObjectStoreOutage.class, this::failObjectStore);
-        table.add(MachineFault.ClockJump.class, this::jumpClock);
-        table.add(MachineFault.ClockSkew.class, this::skewClock);
+    void begin(NetworkFault verb, Firing firing) {
+        List<List<String>> sides = firing.machines(world);
+        switch (verb) {
+            case NetworkFault.Partition _ -> onLinks(firing, of(firing).partition(sides));
+            case NetworkFault.OneWay _ ->
+                onLinks(firing, of(firing).oneWay(sides.get(0), sides.get(1)));
+            case NetworkFault.Isolate _ -> onLinks(firing, of(firing).isolate(sides.get(0)));
+            case NetworkFault.HoldPackets _ ->
+                onLinks(firing, of(firing).holdPackets(sides.get(0), sides.get(1)));
+            case NetworkFault.SlowNetwork slow -> slowNetwork(slow, sides, firing);
+            case NetworkFault.DropConnections _ -> dropConnections(firing);
+            case NetworkFault.PartitionRing ring -> partitionRing(ring, firing);
+        }
+    }
+
+    void begin(MachineFault verb, Firing firing) {
+        switch (verb) {
+            case MachineFault.Pause _ -> onMachines(new HostFault.Pause(), firing);
+            case MachineFault.StallActor stall -> stallActor(stall, firing);
+            case MachineFault.SlowCpu slow ->
+                onMachines(new HostFault.SlowCpu(slow.factor()), firing);
+            case MachineFault.LoseCores lost -> loseCores(lost, firing);
+            case MachineFault.HeapPressure pressure -> pressHeap(pressure, firing);
+            case MachineFault.SlowDisk slow -> slowDisk(slow, firing);
+            case MachineFault.DiskStall _ -> onDisks(new HostFault.DiskStall(), firing);
+            case MachineFault.DiskFull _ -> {
+                awaits(SimDisk.Refusal.NO_ROOM, "no write was refused on ", firing);
+                onDisks(new HostFault.SmallDisk(0), firing);
+            }
+            case MachineFault.SyncError _ -> {
+                awaits(SimDisk.Refusal.FAILED_SYNC, "no sync failed on ", firing);
+                onDisks(new HostFault.FailingSyncs(), firing);
+            }
+            case MachineFault.LostSync _ -> loseSyncs(firing);
+            case MachineFault.TornTail _ ->
+                lasting.awaitsPowerLoss(firing, on(new HostFault.TornTails(), firing), 0);
+            case MachineFault.DamageDisk damage -> damageDisk(damage, firing);
+            case MachineFault.ClockJump jump ->
+                onClocks(new HostFault.ClockOffset(jump.byNanos()), firing);
+            case MachineFault.ClockSkew skew ->
+                onClocks(new HostFault.ClockDrift(skew.driftPpm()), firing);
+        }
+    }
+
+    void begin(ClientFault verb, Firing firing) {
+        switch (verb) {
+            case ClientFault.PauseClients pause -> pauseClients(pause, firing);
+            case ClientFault.ConnectionStorm storm -> reconnectAll(storm, firing);
+        }
     }
 
     /** Faults that draw what the firing's step is named for. */
@@ -118,21 +126,8 @@ final class FaultVerbs {
         return faults.of(firing.step().id());
     }
 
-    void partition(NetworkFault.Partition verb, Firing firing) {
-        onLinks(firing, of(firing).partition(firing.machines(world)));
-    }
-
-    void oneWay(NetworkFault.OneWay verb, Firing firing) {
-        List<List<String>> sides = firing.machines(world);
-        onLinks(firing, of(firing).oneWay(sides.get(0), sides.get(1)));
-    }
-
-    void isolate(NetworkFault.Isolate verb, Firing firing) {
-        onLinks(firing, of(firing).isolate(firing.machines(world).get(0)));
-    }
-
-    void slowNetwork(NetworkFault.SlowNetwork slow, Firing firing) {
-        List<List<String>> sides = firing.machines(world);
+    private void slowNetwork(
+            NetworkFault.SlowNetwork slow, List<List<String>> sides, Firing firing) {
         Fault fault =
                 of(firing).slowNetwork(sides.get(0), sides.get(1), Translation.impairment(slow));
         lasting.atItsEnd(firing, () -> {
@@ -184,12 +179,7 @@ final class FaultVerbs {
         lasting.began(firing, fault);
     }
 
-    void holdPackets(NetworkFault.HoldPackets verb, Firing firing) {
-        List<List<String>> sides = firing.machines(world);
-        onLinks(firing, of(firing).holdPackets(sides.get(0), sides.get(1)));
-    }
-
-    void dropConnections(NetworkFault.DropConnections verb, Firing firing) {
+    private void dropConnections(Firing firing) {
         List<String> one = firing.sides().get(0);
         List<String> other = firing.sides().get(1);
         if (!connects(one, other) && !connects(other, one)) {
@@ -218,7 +208,7 @@ final class FaultVerbs {
                 && !network.endpoint(node).isConnectedTo(network.endpoint(peer));
     }
 
-    void partitionRing(NetworkFault.PartitionRing verb, Firing firing) {
+    private void partitionRing(NetworkFault.PartitionRing verb, Firing firing) {
         // A majority is one of a cluster, so each has its own ring.
         List<List<String>> rings = world.clusters().all().stream()
                 .map(cluster -> firing.nodes().stream()
@@ -244,14 +234,14 @@ final class FaultVerbs {
         onLinks(firing, of(firing).partitionRings(rings));
     }
 
-    void pressHeap(MachineFault.HeapPressure verb, Firing firing) {
+    private void pressHeap(MachineFault.HeapPressure verb, Firing firing) {
         beganByChance(
                 firing,
                 of(firing).pressHeap(firing.nodes(), verb.pause(), verb.interval(), verb.factor()),
                 "its 'factor' is 1, and no collection stopped a process");
     }
 
-    void stallActor(MachineFault.StallActor verb, Firing firing) {
+    private void stallActor(MachineFault.StallActor verb, Firing firing) {
         Optional<String> path = path(verb.actor(), firing);
         List<String> stuck = firing.nodes().stream()
                 .filter(node -> path.isPresent() && faults.hasActor(node, path.get()))
@@ -288,7 +278,7 @@ final class FaultVerbs {
                 .map(range -> "/user/store/" + Store.replicaName(range.id()));
     }
 
-    void slowDisk(MachineFault.SlowDisk slow, Firing firing) {
+    private void slowDisk(MachineFault.SlowDisk slow, Firing firing) {
         Latency own = world.scenario().environment().disk().sync();
         // One exponential draw in 22,000 is over ten times the mean.
         long mostNanos = slow.sync() instanceof Latency.Exponential
@@ -301,20 +291,6 @@ final class FaultVerbs {
                             "the disk of " + node + " is no slower for it on average"));
         }
         onDisks(new HostFault.SlowDisk(slow.sync()), firing);
-    }
-
-    void stallDisk(MachineFault.DiskStall verb, Firing firing) {
-        onDisks(new HostFault.DiskStall(), firing);
-    }
-
-    void fillDisk(MachineFault.DiskFull verb, Firing firing) {
-        awaits(SimDisk.Refusal.NO_ROOM, "no write was refused on ", firing);
-        onDisks(new HostFault.SmallDisk(0), firing);
-    }
-
-    void failSyncs(MachineFault.SyncError verb, Firing firing) {
-        awaits(SimDisk.Refusal.FAILED_SYNC, "no sync failed on ", firing);
-        onDisks(new HostFault.FailingSyncs(), firing);
     }
 
     /**
@@ -334,23 +310,15 @@ final class FaultVerbs {
         });
     }
 
-    void loseSyncs(MachineFault.LostSync verb, Firing firing) {
+    private void loseSyncs(Firing firing) {
         for (String name : firing.nodes()) {
             SimCluster cluster = world.clusters().of(name);
             cluster.node(name).id().ifPresent(cluster.invariants()::distrustDisk);
         }
-        lasting.awaitsPowerLoss(
-                firing,
-                of(firing).begin(new HostFault.LostSyncs(), firing.nodes()),
-                NEXT_SYNC_NANOS);
+        lasting.awaitsPowerLoss(firing, on(new HostFault.LostSyncs(), firing), NEXT_SYNC_NANOS);
     }
 
-    void tearTails(MachineFault.TornTail verb, Firing firing) {
-        lasting.awaitsPowerLoss(
-                firing, of(firing).begin(new HostFault.TornTails(), firing.nodes()), 0);
-    }
-
-    void damageDisk(MachineFault.DamageDisk verb, Firing firing) {
+    private void damageDisk(MachineFault.DamageDisk verb, Firing firing) {
         NodeVolume where = Translation.volume(verb);
         Damage damage = switch (verb.damage()) {
             case BIT_ROT -> Damage.BIT_ROT;
@@ -393,11 +361,7 @@ final class FaultVerbs {
         });
     }
 
-    void slowCpu(MachineFault.SlowCpu slow, Firing firing) {
-        onMachines(new HostFault.SlowCpu(slow.factor()), firing);
-    }
-
-    void loseCores(MachineFault.LoseCores lost, Firing firing) {
+    private void loseCores(MachineFault.LoseCores lost, Firing firing) {
         List<LastCore> last = firing.nodes().stream()
                 .map(node -> new LastCore(world.simulation(), node, lost.cores()))
                 .toList();
@@ -411,11 +375,7 @@ final class FaultVerbs {
         onMachines(new HostFault.LostCores(lost.cores()), firing);
     }
 
-    void pause(MachineFault.Pause verb, Firing firing) {
-        onMachines(new HostFault.Pause(), firing);
-    }
-
-    void pauseClients(ClientFault.PauseClients verb, Firing firing) {
+    private void pauseClients(ClientFault.PauseClients verb, Firing firing) {
         boolean wasOver = world.loads().isOver(verb.load());
         lasting.atItsEnd(firing, () -> {
             if (wasOver || !world.loads().hasBegun(verb.load())) {
@@ -459,7 +419,7 @@ final class FaultVerbs {
         firing.progress().complete();
     }
 
-    void reconnectAll(ClientFault.ConnectionStorm verb, Firing firing) {
+    private void reconnectAll(ClientFault.ConnectionStorm verb, Firing firing) {
         if (!world.loads().hasSession(verb.load())) {
             firing.missed(
                     StepOutcome.Ending.NO_EFFECT, "no client of " + verb.load() + " had a session");
@@ -472,37 +432,33 @@ final class FaultVerbs {
     }
 
     /** The test has injected it already. */
-    private static void recordApplicationFault(ApplicationFault verb, Firing firing) {
+    static void recordApplicationFault(ApplicationFault verb, Firing firing) {
         if (!verb.hasStruck()) {
             firing.missed(StepOutcome.Ending.NO_EFFECT, verb.detail());
         }
         firing.progress().complete();
     }
 
-    void failObjectStore(ObjectStoreOutage verb, Firing firing) {
+    void failObjectStore(Firing firing) {
         beganByChance(
                 firing,
                 of(firing).objectStoreOutage(world.clusters().objectStore()),
                 "no request went to the object store");
     }
 
-    void skewClock(MachineFault.ClockSkew skew, Firing firing) {
-        lasting.clocksWrong(
-                firing,
-                of(firing).begin(new HostFault.ClockDrift(skew.driftPpm()), firing.nodes()));
-    }
-
-    void jumpClock(MachineFault.ClockJump jump, Firing firing) {
-        lasting.clocksWrong(
-                firing,
-                of(firing).begin(new HostFault.ClockOffset(jump.byNanos()), firing.nodes()));
-    }
-
     private void onDisks(HostFault fault, Firing firing) {
-        lasting.disksSlow(firing, of(firing).begin(fault, firing.nodes()));
+        lasting.disksSlow(firing, on(fault, firing));
     }
 
     private void onMachines(HostFault fault, Firing firing) {
-        lasting.began(firing, of(firing).begin(fault, firing.nodes()));
+        lasting.began(firing, on(fault, firing));
+    }
+
+    private void onClocks(HostFault fault, Firing firing) {
+        lasting.clocksWrong(firing, on(fault, firing));
+    }
+
+    private Fault on(HostFault fault, Firing firing) {
+        return of(firing).begin(fault, firing.nodes());
     }
 }

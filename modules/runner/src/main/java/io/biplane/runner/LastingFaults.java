@@ -10,7 +10,6 @@ import io.biplane.runner.step.Waiting;
 import io.biplane.runner.topology.Conflicts;
 import io.biplane.scenario.timeline.ClientFault;
 import io.biplane.scenario.timeline.MachineFault;
-import io.biplane.scenario.timeline.MarkVerb;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.TimelineStep;
@@ -75,12 +74,6 @@ final class LastingFaults {
         this.world = world;
         this.selfEnded = selfEnded;
         this.disruptions = disruptions;
-    }
-
-    void addTo(VerbTable table) {
-        table.add(Remedy.Heal.class, this::heal);
-        table.add(Remedy.Resume.class, this::resume);
-        table.add(MarkVerb.class, (mark, firing) -> firing.progress().complete());
     }
 
     /** A fault is in force, until somebody ends it. */
@@ -351,7 +344,7 @@ final class LastingFaults {
     }
 
     /** {@code resume}: ends every pause of these nodes, and of no other. */
-    void resume(Remedy.Resume resume, Firing firing) {
+    void resume(Firing firing) {
         firing.nodes().forEach(node -> world.simulation().host(node).resume());
         firing.progress().complete();
     }

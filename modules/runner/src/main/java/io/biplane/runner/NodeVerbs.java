@@ -39,6 +39,7 @@ final class NodeVerbs {
     private final BudgetGuard guard;
     private final Disruptions disruptions;
     private final StartJudge startJudge;
+    private final FaultVerbs faults;
     /** Whether the run is at its end. */
     private final BooleanSupplier isOver;
 
@@ -48,7 +49,9 @@ final class NodeVerbs {
             BudgetGuard guard,
             Disruptions disruptions,
             StartJudge startJudge,
+            FaultVerbs faults,
             BooleanSupplier isOver) {
+        this.faults = faults;
         this.startJudge = startJudge;
         this.world = world;
         this.waiting = waiting;
@@ -57,26 +60,28 @@ final class NodeVerbs {
         this.isOver = isOver;
     }
 
-    void addTo(VerbTable table) {
-        table.add(ProcessVerb.Drain.class, this::drain);
-        table.add(ProcessVerb.Restart.class, this::restart);
-        table.add(ProcessVerb.Stop.class, this::stop);
-        table.add(ProcessVerb.AddNode.class, this::addNode);
-        table.add(ProcessVerb.MoveNode.class, this::moveNode);
-        table.add(ProcessVerb.UpgradeBinary.class, this::upgrade);
-        table.add(ProcessVerb.Rollback.class, this::rollback);
-        table.add(
-                ProcessVerb.Rollout.class,
-                (verb, firing) -> new Rollout(
-                                verb,
+    void begin(ProcessVerb verb, Firing firing) {
+        switch (verb) {
+            case ProcessVerb.Drain drain -> drain(drain, firing);
+            case ProcessVerb.Restart restart -> restart(restart, firing);
+            case ProcessVerb.Stop stop -> stop(stop, firing);
+            case ProcessVerb.AddNode add -> addNode(add, firing);
+            case ProcessVerb.MoveNode move -> moveNode(move, firing);
+            case ProcessVerb.UpgradeBinary upgrade -> upgrade(upgrade, firing);
+            case ProcessVerb.Rollback rollback -> rollback(rollback, firing);
+            case ProcessVerb.Rollout rollout ->
+                new Rollout(
+                                rollout,
                                 firing,
                                 new Rollout.Surroundings(world, waiting, guard, startJudge, isOver))
-                        .begin());
-        table.add(ProcessVerb.Kill.class, this::kill);
-        table.add(ProcessVerb.PowerOff.class, this::powerOff);
-        table.add(ProcessVerb.Wipe.class, this::wipe);
-        table.add(ProcessVerb.AbandonTransaction.class, this::abandonTransaction);
-        table.add(ProcessVerb.HostileClient.class, this::hostileClient);
+                        .begin();
+            case ProcessVerb.Kill kill -> kill(kill, firing);
+            case ProcessVerb.PowerOff off -> powerOff(off, firing);
+            case ProcessVerb.Wipe wipe -> wipe(wipe, firing);
+            case ProcessVerb.AbandonTransaction abandon -> abandonTransaction(abandon, firing);
+            case ProcessVerb.HostileClient client -> hostileClient(client, firing);
+            case ProcessVerb.CrashSqlServer crash -> faults.crashServers(crash, firing);
+        }
     }
 
     void kill(ProcessVerb.Kill verb, Firing firing) {

@@ -36,16 +36,13 @@ final class StreamVerbs {
         this.waiting = waiting;
     }
 
-    void addTo(VerbTable table) {
-        table.add(
-                StreamVerb.Failover.class, (verb, firing) -> new Step(verb, firing).failOver(verb));
-        table.add(StreamVerb.Failback.class, (verb, firing) -> new Step(verb, firing).failBack());
-        table.add(
-                StreamVerb.Pause.class,
-                (verb, firing) -> new Step(verb, firing).alter("PAUSE REPLICATION"));
-        table.add(
-                StreamVerb.Resume.class,
-                (verb, firing) -> new Step(verb, firing).alter("RESUME REPLICATION"));
+    void begin(StreamVerb verb, Firing firing) {
+        switch (verb) {
+            case StreamVerb.Failover failover -> new Step(failover, firing).failOver(failover);
+            case StreamVerb.Failback failback -> new Step(failback, firing).failBack();
+            case StreamVerb.Pause pause -> new Step(pause, firing).alter("PAUSE REPLICATION");
+            case StreamVerb.Resume resume -> new Step(resume, firing).alter("RESUME REPLICATION");
+        }
     }
 
     private final class Step {

@@ -10,14 +10,19 @@ import io.biplane.runner.step.Starts;
 import io.biplane.runner.step.StepEffects;
 import io.biplane.runner.step.StepEffects.Miss;
 import io.biplane.runner.step.Waiting;
+import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.ApplicationFault;
 import io.biplane.scenario.timeline.ClientFault;
 import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.InstanceFault;
+import io.biplane.scenario.timeline.MachineFault;
+import io.biplane.scenario.timeline.MarkVerb;
 import io.biplane.scenario.timeline.NetworkFault;
+import io.biplane.scenario.timeline.ObjectStoreOutage;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Refusal;
 import io.biplane.scenario.timeline.Remedy;
+import io.biplane.scenario.timeline.StreamVerb;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
@@ -40,8 +45,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Carries out the steps of the timeline: finds their nodes, and has {@link VerbTable} begin what
- * their verbs do.
+ * Carries out the steps of the timeline: finds their nodes, and hands each verb to the class of its
+ * family.
  */
 final class VerbExecutor {
     /** How long a step waits for a role that nobody holds. Source: the language's reference. */
@@ -52,7 +57,11 @@ final class VerbExecutor {
     private final TargetResolver targets;
     private final StepEffects effects;
     private final LastingFaults lasting;
-    private final VerbTable table;
+    private final NodeVerbs nodeVerbs;
+    private final AdminVerbs adminVerbs;
+    private final StreamVerbs streamVerbs;
+    private final FaultVerbs faultVerbs;
+    private final InstanceVerbs instanceVerbs;
     private final BudgetGuard guard;
     private final PendingRemedies remedies;
     private final Disruptions disruptions = new Disruptions();
@@ -210,13 +219,16 @@ final class VerbExecutor {
                 this::underFaults);
         StartJudge judge =
                 new StartJudge(world, waiting, starts, this::isWorthWaiting, () -> isOver);
-        NodeVerbs nodes = new NodeVerbs(world, waiting, guard, disruptions, judge, () -> isOver);
+
         this.lasting =
                 new LastingFaults(world, new SelfEnded(world, judge), disruptions, starts, waiting);
         HandOvers handOvers = HandOvers.watching(world.simulation());
-        AdminVerbs admin = new AdminVerbs(world, targets, effects, waiting, handOvers);
-        this.table = new VerbTable(
-                nodes, admin, FaultVerbs.of(faults, lasting, targets::range, world), lasting);
+        this.adminVerbs = new AdminVerbs(world, targets, effects, waiting, handOvers);
+        this.streamVerbs = new StreamVerbs(world, waiting);
+        this.faultVerbs = new FaultVerbs(faults, lasting, targets::range, world);
+        this.instanceVerbs = new InstanceVerbs(faults, lasting, world);
+        this.nodeVerbs =
+                new NodeVerbs(world, waiting, guard, disruptions, judge, faultVerbs, () -> isOver);
     }
 
     private Set<String> underFaults() {
@@ -530,6 +542,19 @@ final class VerbExecutor {
             lasting.powerIsLost(firing.nodes());
         }
         world.inventory().before(verb, firing.sides(), targets::nameOf);
-        table.begin(firing);
+        switch (verb) {
+            case ProcessVerb process -> nodeVerbs.begin(process, firing);
+            case AdminVerb admin -> adminVerbs.begin(admin, firing);
+            case StreamVerb stream -> streamVerbs.begin(stream, firing);
+            case MachineFault fault -> faultVerbs.begin(fault, firing);
+            case NetworkFault fault -> faultVerbs.begin(fault, firing);
+            case ClientFault fault -> faultVerbs.begin(fault, firing);
+            case ObjectStoreOutage _ -> faultVerbs.failObjectStore(firing);
+            case ApplicationFault fault -> FaultVerbs.recordApplicationFault(fault, firing);
+            case InstanceFault fault -> instanceVerbs.begin(fault, firing);
+            case Remedy.Heal heal -> lasting.heal(heal, firing);
+            case Remedy.Resume _ -> lasting.resume(firing);
+            case MarkVerb _ -> firing.progress().complete();
+        }
     }
 }

@@ -12,8 +12,7 @@
  * <p>A new verb touches four places, and tests fail while one is missing: its record here, with its
  * facts; its keys and text in {@code VerbKeys}; its entry in {@code VerbBinder}; and the class of
  * the test bed that carries out its family ({@code NodeVerbs}, {@code AdminVerbs},
- * {@code FaultVerbs}), which puts it into the {@code VerbTable}. A golden run shows it, the
- * reference and the schema are written anew.
+ * {@code FaultVerbs}). A golden run shows it, the reference and the schema are written anew.
  *
  * <p>Roles as targets ({@code leaseholder(main.kv)}) stay symbolic; the runner resolves them at the
  * moment the step fires.
