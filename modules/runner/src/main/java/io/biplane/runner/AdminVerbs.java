@@ -1,5 +1,8 @@
 package io.biplane.runner;
 
+import io.biplane.base.async.Async;
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
 import io.biplane.kvserver.change.NodeState;
@@ -32,16 +35,12 @@ import io.biplane.testbed.result.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Verbs an administrator carries out by SQL or by the cluster's admin calls. */
 final class AdminVerbs {
-    /** An administrator waits so long for a node's answer before asking another. Our choice. */
-    private static final long ANSWER_NANOS = 10_000_000_000L;
-
     /** From then on a node that is not live leaves without the end of its drain. Our choice. */
     private static final long DRAIN_NANOS = 30_000_000_000L;
 
@@ -136,11 +135,14 @@ final class AdminVerbs {
                         .awaits(
                                 StepOutcome.Ending.CUT_OFF,
                                 "a decommissioning node is not drained and marked");
-                dismiss(all, firing.progress()::complete);
+                // The balancer may still name one that was drained just before.
+                Async.each(all, this::dismiss)
+                        .then(_ -> firing.progress().complete())
+                        .detach();
             }
         };
         for (Leaving each : all) {
-            setMembership(each.cluster(), each.node(), Membership.DECOMMISSIONING, () -> {
+            setMembership(each, Membership.DECOMMISSIONING).onComplete(_ -> {
                 firing.progress()
                         .awaits(
                                 StepOutcome.Ending.CUT_OFF,
@@ -195,69 +197,32 @@ final class AdminVerbs {
 
     private record Leaving(SimCluster cluster, NodeId node, Location location) {}
 
-    /** One after the other. The balancer may still name one that was drained just before. */
-    private void dismiss(List<Leaving> left, Runnable done) {
-        if (left.isEmpty()) {
-            done.run();
-            return;
-        }
-        Leaving first = left.get(0);
-        Runnable next = () -> {
-            first.location().decommissioned(first.node());
-            dismiss(left.subList(1, left.size()), done);
-        };
-        drain(
-                first.cluster(),
-                first.location().machine(),
-                first.node(),
-                () -> setMembership(
-                        first.cluster(), first.node(), Membership.DECOMMISSIONED, next));
+    private Promise<Unit> dismiss(Leaving one) {
+        return drain(one.cluster(), one.location().machine(), one.node())
+                .andThen(() -> setMembership(one, Membership.DECOMMISSIONED))
+                .then(_ -> one.location().decommissioned(one.node()));
     }
 
     /**
      * So that it has no clients and no leases of descriptors. Source: docs/reference/operations.md
      * §3.
      */
-    private void drain(SimCluster cluster, SimNode machine, NodeId node, Runnable next) {
+    private Promise<?> drain(SimCluster cluster, SimNode machine, NodeId node) {
         if (!machine.isReady() || !machine.id().equals(Optional.of(node))) {
-            next.run();
-            return;
+            return Promise.done();
         }
-        Once end = new Once();
-        machine.drain(DrainOptions.DEFAULT, outcome -> end.run(next));
-        BooleanSupplier isNotWaitedFor = () ->
-                end.isOver || Availability.shown(cluster, machine) != NodeState.DECOMMISSIONING;
-        world.simulation()
-                .after(DRAIN_NANOS, () -> waiting.until(isNotWaitedFor, () -> end.run(next)));
+        return waiting.answer(
+                done -> machine.drain(DrainOptions.DEFAULT, done::accept),
+                DRAIN_NANOS,
+                () -> Availability.shown(cluster, machine) != NodeState.DECOMMISSIONING);
     }
 
-    /** A node that does not answer may be cut off or paused: then the next one is asked. */
-    private void setMembership(
-            SimCluster cluster, NodeId node, Membership membership, Runnable stored) {
-        waiting.forOperatorsNode(cluster, again -> {
-            Optional<SimNode> asked = cluster.operatorsNode();
-            Once answer = new Once();
-            cluster.setMembership(
-                    node, membership, isStored -> answer.run(isStored ? stored : again));
-            BooleanSupplier isNotWaitedFor =
-                    () -> answer.isOver || !cluster.operatorsNode().equals(asked);
-            world.simulation()
-                    .after(
-                            ANSWER_NANOS,
-                            () -> waiting.until(isNotWaitedFor, () -> answer.run(again)));
-        });
-    }
-
-    /** Of an answer and the end of the wait for it, the first counts. */
-    private static final class Once {
-        private boolean isOver;
-
-        void run(Runnable next) {
-            if (!isOver) {
-                isOver = true;
-                next.run();
-            }
-        }
+    private Promise<Unit> setMembership(Leaving one, Membership membership) {
+        return waiting.<Boolean>ask(
+                        one.cluster(),
+                        (_, done) ->
+                                one.cluster().setMembership(one.node(), membership, done::accept))
+                .flatMap(isStored -> isStored ? Promise.done() : setMembership(one, membership));
     }
 
     void finalizeVersion(AdminVerb.Finalize finalize, Firing firing) {
@@ -325,16 +290,16 @@ final class AdminVerbs {
                         .collect(Collectors.joining(".")));
         String statement =
                 "ALTER TABLE " + name + " SPLIT AT VALUES ('" + key.replace("'", "''") + "')";
-        waiting.forOperatorsNode(
-                cluster,
-                again -> cluster.runSql(virtualCluster, statement, result -> {
-                    if (result.error().filter(AdminVerbs::isTransient).isPresent()) {
-                        world.simulation().after(TURNED_AWAY_NANOS, again);
-                    } else {
-                        judge(result, List.of(statement), Optional.empty(), firing);
-                        firing.progress().complete();
-                    }
-                }));
+        waiting.repeat(
+                        TURNED_AWAY_NANOS,
+                        () -> waiting.runSql(cluster, virtualCluster, statement)
+                                .map(result -> Optional.of(result)
+                                        .filter(_ -> result.error()
+                                                .filter(AdminVerbs::isTransient)
+                                                .isEmpty())))
+                .then(result -> judge(result, List.of(statement), Optional.empty(), firing))
+                .then(_ -> firing.progress().complete())
+                .detach();
     }
 
     private void refuse(RangeRef reference, Firing firing) {
@@ -357,9 +322,9 @@ final class AdminVerbs {
     }
 
     private void runAgainIfLost(String virtualCluster, String statement, Firing firing) {
-        waiting.forOperatorsNode(
-                world.clusters().of(virtualCluster),
-                again -> run(virtualCluster, statement, Optional.empty(), firing, lost -> {
+        Runnable again = () -> runAgainIfLost(virtualCluster, statement, firing);
+        waiting.operatorsNode(world.clusters().of(virtualCluster))
+                .onComplete(_ -> run(virtualCluster, statement, Optional.empty(), firing, lost -> {
                     firing.progress()
                             .note("step " + firing.step().id() + ": " + lost.message()
                                     + "; it is sent again");

@@ -1,5 +1,7 @@
 package io.biplane.runner;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Timestamp;
 import io.biplane.recovery.storage.ExternalStorage;
 import io.biplane.runner.VerbExecutor.Firing;
@@ -20,7 +22,6 @@ import io.biplane.testbed.replication.RestoreAudit;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.util.ArrayDeque;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -44,14 +45,17 @@ final class BackupVerbs {
     private final World world;
     private final Waiting waiting;
 
-    /** By verb and virtual cluster, the steps that have not ended. The first one runs. */
-    private final Map<String, ArrayDeque<Step>> queues = new TreeMap<>();
+    /** By verb and virtual cluster, the end of the last step. */
+    private final Map<String, Promise<Unit>> lastSteps = new TreeMap<>();
 
     /** By virtual cluster, the time of its last backup. */
     private final Map<String, Timestamp> lastTimes = new TreeMap<>();
 
     /** One sending of a statement, and its entry in the check of restores. */
     private record Attempt(String sql, Optional<RestoreCheck.Operation> checked) {}
+
+    /** @param isFinal false if the statement was lost before it had a job */
+    private record Fate(boolean isFinal, Optional<SqlError> error) {}
 
     BackupVerbs(World world, Waiting waiting) {
         this.world = world;
@@ -166,7 +170,6 @@ final class BackupVerbs {
         private final String address;
         private final String jobType;
         private final Supplier<Optional<Attempt>> attempts;
-        private final ArrayDeque<Step> queue;
 
         /** Gets the ids of the jobs that had started before the successful attempt. */
         private final Consumer<Set<Long>> onSuccess;
@@ -185,35 +188,34 @@ final class BackupVerbs {
             this.address = world.clusters().addressOf(virtualCluster);
             this.jobType = firing.step().verb().name().toUpperCase(Locale.ROOT);
             this.attempts = attempts;
-            this.queue = queues.computeIfAbsent(
-                    jobType + " " + cluster.fullName(address), any -> new ArrayDeque<>());
         }
 
         void enqueue() {
-            queue.add(this);
-            if (queue.size() == 1) {
-                send();
-            }
+            String queue = jobType + " " + cluster.fullName(address);
+            Promise<Unit> ended = Promise.pending();
+            Promise<Unit> previous = lastSteps.getOrDefault(queue, Promise.done());
+            lastSteps.put(queue, ended);
+            previous.andThen(() -> waiting.repeat(RETRY_NANOS, this::attempt))
+                    .then(ended::complete)
+                    .detach();
         }
 
-        private void send() {
-            waiting.forOperatorsNode(
-                    cluster,
-                    again -> attempts.get().ifPresentOrElse(this::send, () -> later(again)));
+        /** Empty if the statement has to be sent again. */
+        private Promise<Optional<Unit>> attempt() {
+            return waiting.operatorsNode(cluster)
+                    .andThen(() ->
+                            attempts.get().map(this::send).orElse(Promise.ready(Optional.empty())));
         }
 
-        private void send(Attempt attempt) {
+        private Promise<Optional<Unit>> send(Attempt attempt) {
             earlierJobs = world.jobs().started();
             firing.progress().reports(this::progress);
-            cluster.runSql(address, attempt.sql(), result -> {
-                if (result.error()
-                        .filter(error -> !AdminVerbs.isWanted(error, firing))
-                        .isEmpty()) {
-                    end(attempt, result.error());
-                } else {
-                    follow(attempt, result.error().orElseThrow());
-                }
-            });
+            return waiting.runSql(cluster, address, attempt.sql())
+                    .flatMap(result -> result.error()
+                            .filter(error -> !AdminVerbs.isWanted(error, firing))
+                            .map(this::follow)
+                            .orElse(Promise.ready(new Fate(true, result.error()))))
+                    .map(fate -> end(attempt, fate));
         }
 
         private String progress() {
@@ -229,60 +231,45 @@ final class BackupVerbs {
         }
 
         /** @param failed the error of the statement */
-        private void follow(Attempt attempt, SqlError failed) {
+        private Promise<Fate> follow(SqlError failed) {
             String sql = "SELECT job_id, status, error FROM [SHOW JOBS] WHERE job_type = '"
                     + jobType + "'";
-            waiting.forOperatorsNode(
-                    cluster,
-                    again -> cluster.runSql(address, sql, jobs -> {
-                        Optional<Row> own = jobs.rows().stream()
-                                .filter(job -> !earlierJobs.contains((Long) job.value(0)))
-                                .findFirst();
-                        boolean mayHaveJob = isTransient(failed);
-                        if (own.isPresent()) {
-                            onJob(
-                                    attempt,
-                                    own.get(),
-                                    mayHaveJob ? Optional.empty() : Optional.of(failed),
-                                    again);
-                        } else if (!mayHaveJob) {
-                            end(attempt, Optional.of(failed));
-                        } else if (jobs.isSuccess()) {
-                            attempt.checked().ifPresent(operation -> operation.end(false));
-                            later(this::send);
-                        } else {
-                            later(again);
-                        }
-                    }));
+            Optional<SqlError> refused = Optional.of(failed).filter(error -> !isTransient(error));
+            Fate withoutJob = new Fate(refused.isPresent(), Optional.of(failed));
+            return waiting.repeat(
+                    RETRY_NANOS,
+                    () -> waiting.runSql(cluster, address, sql)
+                            .map(jobs -> jobs.rows().stream()
+                                    .filter(job -> !earlierJobs.contains((Long) job.value(0)))
+                                    .findFirst()
+                                    .map(job -> fateOf(job, refused))
+                                    .orElse(Optional.of(withoutJob)
+                                            .filter(fate -> fate.isFinal() || jobs.isSuccess()))));
         }
 
         /** @param refused the statement's own error, which has the SQLSTATE that SHOW JOBS lacks */
-        private void onJob(Attempt attempt, Row job, Optional<SqlError> refused, Runnable again) {
+        private static Optional<Fate> fateOf(Row job, Optional<SqlError> refused) {
             Object status = job.value(1);
-            if (status.equals(JobStatus.SUCCEEDED.word())) {
-                end(attempt, Optional.empty());
-            } else if (status.equals(JobStatus.FAILED.word())
+            if (status.equals(JobStatus.FAILED.word())
                     || status.equals(JobStatus.CANCELED.word())) {
                 SqlError error = SqlError.of(SqlState.UNCATEGORIZED, (String) job.value(2));
-                end(attempt, refused.or(() -> Optional.of(error)));
-            } else {
-                later(again);
+                return Optional.of(new Fate(true, refused.or(() -> Optional.of(error))));
             }
+            return Optional.of(new Fate(true, Optional.empty()))
+                    .filter(_ -> status.equals(JobStatus.SUCCEEDED.word()));
         }
 
-        private void later(Runnable action) {
-            world.simulation().after(RETRY_NANOS, action);
-        }
-
-        private void end(Attempt attempt, Optional<SqlError> error) {
-            attempt.checked().ifPresent(operation -> operation.end(error.isEmpty()));
-            if (error.isEmpty()) {
+        private Optional<Unit> end(Attempt attempt, Fate fate) {
+            attempt.checked().ifPresent(operation -> operation.end(fate.error().isEmpty()));
+            if (!fate.isFinal()) {
+                return Optional.empty();
+            }
+            if (fate.error().isEmpty()) {
                 onSuccess.accept(earlierJobs);
             }
-            AdminVerbs.judge(error, firing);
+            AdminVerbs.judge(fate.error(), firing);
             firing.progress().complete();
-            queue.remove();
-            Optional.ofNullable(queue.peek()).ifPresent(Step::send);
+            return Optional.of(Unit.UNIT);
         }
     }
 }

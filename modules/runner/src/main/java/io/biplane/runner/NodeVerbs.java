@@ -1,5 +1,8 @@
 package io.biplane.runner;
 
+import io.biplane.base.async.Async;
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.kernel.fault.HostFault;
 import io.biplane.node.drain.DrainListener;
@@ -149,27 +152,28 @@ final class NodeVerbs {
         firing.progress().awaits(StepOutcome.Ending.NO_EFFECT, "the statement was not answered");
         Consumer<String> spared =
                 firing.sparing(nodes(firing).stream().filter(SimNode::isRunning).count());
-        inTurn(
-                locations(firing),
-                0,
-                (node, next) -> {
-                    if (!node.isRunning()) {
-                        next.run(); // what it does nothing to was told already
-                        return;
-                    }
-                    world.traceFault(node.name(), "clients.abandon");
-                    node.abandonTransaction(name, verb.statement(), result -> {
-                        result.error()
-                                .map(error -> error.code() + " " + error.message())
-                                .or(() -> Optional.of(result.commandTag())
-                                        .filter(List.of("COMMIT", "ROLLBACK")::contains)
-                                        .map(tag -> "the statement ends it with " + tag))
-                                .ifPresent(why -> spared.accept(
-                                        "there is no transaction on " + node.name() + ": " + why));
-                        next.run();
-                    });
-                },
-                firing.progress()::complete);
+        completeAfter(
+                firing,
+                inTurn(
+                        locations(firing),
+                        node -> Waiting.called(done -> {
+                            if (!node.isRunning()) {
+                                done.accept(Unit.UNIT); // what it does nothing to was told already
+                                return;
+                            }
+                            world.traceFault(node.name(), "clients.abandon");
+                            node.abandonTransaction(name, verb.statement(), result -> {
+                                result.error()
+                                        .map(error -> error.code() + " " + error.message())
+                                        .or(() -> Optional.of(result.commandTag())
+                                                .filter(List.of("COMMIT", "ROLLBACK")::contains)
+                                                .map(tag -> "the statement ends it with " + tag))
+                                        .ifPresent(
+                                                why -> spared.accept("there is no transaction on "
+                                                        + node.name() + ": " + why));
+                                done.accept(Unit.UNIT);
+                            });
+                        })));
     }
 
     void hostileClient(ProcessVerb.HostileClient verb, Firing firing) {
@@ -179,57 +183,51 @@ final class NodeVerbs {
         firing.progress()
                 .awaits(StepOutcome.Ending.NO_EFFECT, "nobody answered the hostile client");
         Consumer<String> spared = firing.sparing(firing.nodes().size());
-        inTurn(
-                locations(firing),
-                0,
-                (node, next) -> intruder.attack(
-                        node,
-                        clusters.within(verb.virtualCluster()),
-                        clusters.within(verb.against()),
-                        outcome -> {
-                            outcome.failure()
-                                    .ifPresentOrElse(
-                                            spared,
-                                            () -> firing.progress()
-                                                    .note(outcome.refused()
-                                                            + " batches of a hostile client on "
-                                                            + node.name() + " were refused"));
-                            next.run();
-                        }),
-                firing.progress()::complete);
+        completeAfter(
+                firing,
+                inTurn(
+                        locations(firing),
+                        node -> Waiting.called(done -> intruder.attack(
+                                node,
+                                clusters.within(verb.virtualCluster()),
+                                clusters.within(verb.against()),
+                                outcome -> {
+                                    outcome.failure()
+                                            .ifPresentOrElse(
+                                                    spared,
+                                                    () -> firing.progress()
+                                                            .note(outcome.refused()
+                                                                    + " batches of a hostile client on "
+                                                                    + node.name()
+                                                                    + " were refused"));
+                                    done.accept(Unit.UNIT);
+                                }))));
     }
 
     void drain(ProcessVerb.Drain drain, Firing firing) {
         DrainOptions options =
                 new DrainOptions(Duration.ofNanos(drain.waitNanos()), drain.shutdown());
         Disruption disruption = disruptions.begin(firing.step(), locations(firing));
-        inTurn(
-                locations(firing),
-                0,
-                draining(options, firing, disruption),
-                firing.progress()::complete);
+        completeAfter(firing, drainAll(options, firing, disruption));
     }
 
     void stop(ProcessVerb.Stop verb, Firing firing) {
         Disruption disruption = disruptions.begin(firing.step(), locations(firing));
-        inTurn(
-                locations(firing),
-                0,
-                draining(DrainOptions.DEFAULT.withShutdown(), firing, disruption),
-                () -> bringBack(firing, disruption));
+        drainAll(DrainOptions.DEFAULT.withShutdown(), firing, disruption)
+                .then(_ -> bringBack(firing, disruption))
+                .detach();
     }
 
     /** A drain cannot be taken back half-way; none begins behind the end of its disruption. */
-    private Each draining(DrainOptions options, Firing firing, Disruption disruption) {
-        return (node, next) -> {
+    private Promise<Unit> drainAll(DrainOptions options, Firing firing, Disruption disruption) {
+        return inTurn(locations(firing), node -> {
             Location taken = node.location();
             if (disruption.isEnded() || !node.isRunning()) {
                 disruption.passOver(taken);
-                next.run();
-                return;
+                return Promise.done();
             }
             disruption.add(taken);
-            drain(node, options, firing, () -> {
+            return drain(node, options, firing).then(_ -> {
                 // Not behind the last: that one may have nobody to give its leases to.
                 disruption.onEnd(() -> disruption
                         .kept(taken)
@@ -240,16 +238,12 @@ final class NodeVerbs {
                                 startJudge.judgeBehind(List.of(own.location()), firing);
                             }
                         }));
-                next.run();
             });
-        };
+        });
     }
 
     void restart(ProcessVerb.Restart restart, Firing firing) {
-        roll(
-                restart.version(),
-                firing,
-                (node, next) -> boot(node, restart.version(), firing, next));
+        roll(restart.version(), firing, node -> boot(node, restart.version(), firing));
     }
 
     /** Gives each node a new process. */
@@ -258,7 +252,7 @@ final class NodeVerbs {
                 .filter(node -> isDown(node.machine()) || isNeeded(node.machine()))
                 .toList();
         if (down.isEmpty() || firing.nodes().size() == 1) {
-            withinBudget(locations(firing), firing, booting);
+            completeAfter(firing, withinBudget(locations(firing), firing, booting));
             return;
         }
         // These first and all at once: any other, or one of them alone, may lack its quorum.
@@ -273,7 +267,9 @@ final class NodeVerbs {
                         .filter(node -> !node.isReady())
                         .map(SimNode::name)
                         .collect(Collectors.joining(", ", "still starting: ", "")));
-        startJudge.judge(down, firing, () -> withinBudget(rest, firing, booting));
+        completeAfter(
+                firing,
+                startJudge.judge(down, firing).andThen(() -> withinBudget(rest, firing, booting)));
     }
 
     /**
@@ -291,11 +287,10 @@ final class NodeVerbs {
     }
 
     /** One node after the other: in their order, but first those that the cluster can spare. */
-    private void withinBudget(List<Location> left, Firing firing, Each each) {
+    private Promise<Unit> withinBudget(List<Location> left, Firing firing, Each each) {
         VerbExecutor.Progress progress = firing.progress();
         if (left.isEmpty()) {
-            progress.complete();
-            return;
+            return Promise.done();
         }
         Function<Location, Optional<String>> objection = node -> guard.objection(
                 firing.step(), List.of(List.of(node.machine().name())), progress.atNanos());
@@ -305,30 +300,31 @@ final class NodeVerbs {
         if (isHeldBack) {
             progress.heldBack(objection.apply(left.get(0)).orElseThrow());
         }
-        waiting.until(() -> spared.get().isPresent() || isOver.getAsBoolean(), () -> {
-            if (!isHeldBack || !isOver.getAsBoolean()) {
-                Location next = spared.get().orElseThrow();
-                progress.heldBack("");
-                each.act(
-                        next.machine(),
-                        () -> withinBudget(
-                                left.stream().filter(node -> node != next).toList(), firing, each));
-            }
-        });
+        return waiting.until(() -> spared.get().isPresent() || isOver.getAsBoolean())
+                .andThen(() -> {
+                    if (isHeldBack && isOver.getAsBoolean()) {
+                        return Promise.pending();
+                    }
+                    Location next = spared.get().orElseThrow();
+                    progress.heldBack("");
+                    List<Location> rest =
+                            left.stream().filter(node -> node != next).toList();
+                    return each.act(next.machine()).andThen(() -> withinBudget(rest, firing, each));
+                });
     }
 
     void addNode(ProcessVerb.AddNode verb, Firing firing) {
-        inTurn(
-                locations(firing).stream()
-                        .filter(at -> !at.machine().isRunning())
-                        .toList(),
-                0,
-                (node, next) -> boot(
-                        node,
-                        Optional.of(world.clusters().of(node.name()).newestBinary()),
-                        firing,
-                        next),
-                firing.progress()::complete);
+        List<Location> down = locations(firing).stream()
+                .filter(at -> !at.machine().isRunning())
+                .toList();
+        completeAfter(
+                firing,
+                inTurn(
+                        down,
+                        node -> boot(
+                                node,
+                                Optional.of(world.clusters().of(node.name()).newestBinary()),
+                                firing)));
     }
 
     void moveNode(ProcessVerb.MoveNode verb, Firing firing) {
@@ -343,7 +339,7 @@ final class NodeVerbs {
         }
         from.powerOff();
         to.takeDiskOf(from);
-        boot(to, Optional.of(from.binary()), firing, firing.progress()::complete);
+        completeAfter(firing, boot(to, Optional.of(from.binary()), firing));
     }
 
     void upgrade(ProcessVerb.UpgradeBinary upgrade, Firing firing) {
@@ -364,65 +360,65 @@ final class NodeVerbs {
     }
 
     /** One thing for each node, the next when the last is done. */
-    private void inTurn(List<Location> nodes, int from, Each each, Runnable done) {
-        if (from == nodes.size()) {
-            done.run();
-        } else {
-            each.act(nodes.get(from).machine(), () -> inTurn(nodes, from + 1, each, done));
-        }
+    private static Promise<Unit> inTurn(List<Location> nodes, Each each) {
+        return Async.each(nodes, node -> each.act(node.machine()));
     }
 
     private interface Each {
-        void act(SimNode node, Runnable next);
+        Promise<Unit> act(SimNode node);
+    }
+
+    private static void completeAfter(Firing firing, Promise<Unit> work) {
+        work.then(_ -> firing.progress().complete()).detach();
     }
 
     private void replaceBinaries(ClusterVersion version, Firing firing) {
-        roll(
-                Optional.of(version),
-                firing,
-                (node, next) -> replaceBinary(node.location(), version, firing, next));
+        roll(Optional.of(version), firing, node -> replaceBinary(node.location(), version, firing));
     }
 
     /**
      * A node that another step takes amid its drain is drained again when it is back. If it never
      * will be, the roll ends there: the cluster may not bear the next one.
      */
-    private void replaceBinary(
-            Location node, ClusterVersion version, Firing firing, Runnable next) {
+    private Promise<Unit> replaceBinary(Location node, ClusterVersion version, Firing firing) {
         DisruptedNode taken = new DisruptedNode(node);
-        drain(node.machine(), DrainOptions.DEFAULT.withShutdown(), firing, () -> {
-            if (taken.isKept()) {
-                boot(node.machine(), Optional.of(version), firing, next);
-            } else {
-                Each again = (machine, done) -> replaceBinary(node, version, firing, next);
-                BooleanSupplier isSettled = () -> taken.isBackOrShutOut()
-                        || isOver.getAsBoolean()
-                        || startJudge.isLost(node.machine(), firing);
-                waiting.until(isSettled, () -> {
-                    if (isOver.getAsBoolean()) {
-                        return;
-                    }
-                    if (taken.isBackOrShutOut()) {
-                        withinBudget(List.of(node), firing, again);
-                    } else {
-                        firing.missed(
-                                StepOutcome.Ending.IN_PART,
-                                "it ends at " + node.machine().name()
-                                        + ", which nothing brings back");
-                        firing.progress().complete();
-                    }
-                });
+        Each again = _ -> replaceBinary(node, version, firing);
+        return drain(node.machine(), DrainOptions.DEFAULT.withShutdown(), firing)
+                .andThen(() -> taken.isKept()
+                        ? boot(node.machine(), Optional.of(version), firing)
+                        : awaitReturn(taken, firing)
+                                .andThen(() -> withinBudget(List.of(node), firing, again)));
+    }
+
+    /** Never completes if the run ends first, or if the node is lost, which completes the step. */
+    private Promise<Unit> awaitReturn(DisruptedNode taken, Firing firing) {
+        Location node = taken.node();
+        BooleanSupplier isSettled = () -> taken.isBackOrShutOut()
+                || isOver.getAsBoolean()
+                || startJudge.isLost(node.machine(), firing);
+        return waiting.until(isSettled).andThen(() -> {
+            if (isOver.getAsBoolean()) {
+                return Promise.pending();
             }
+            if (taken.isBackOrShutOut()) {
+                return Promise.done();
+            }
+            firing.missed(
+                    StepOutcome.Ending.IN_PART,
+                    "it ends at " + node.machine().name() + ", which nothing brings back");
+            firing.progress().complete();
+            return Promise.pending();
         });
     }
 
-    private void drain(SimNode node, DrainOptions options, Firing firing, Runnable next) {
+    private Promise<Unit> drain(SimNode node, DrainOptions options, Firing firing) {
         if (!node.isRunning()) {
-            next.run();
-            return;
+            return Promise.done();
         }
         BooleanSupplier isTakenOver = node.isTakenOverFromNow();
-        node.drain(options, reporting(node, firing, outcome -> {
+        Promise<DrainOutcome> drained =
+                Waiting.called(done -> node.drain(options, reporting(node, firing, done)));
+        return drained.flatMap(outcome -> {
             boolean isOwnEnd = node.endedItself().or(node::refusal).isPresent();
             if (outcome instanceof DrainOutcome.NotRunning
                     && (isTakenOver.getAsBoolean() || isOwnEnd)) {
@@ -438,12 +434,10 @@ final class NodeVerbs {
                                 firing.demand(),
                                 "drain of " + node.name() + " ended as " + outcome);
             }
-            if (options.shutdown() && outcome instanceof DrainOutcome.Drained) {
-                waiting.until(() -> !node.isRunning() || isTakenOver.getAsBoolean(), next);
-            } else {
-                next.run();
-            }
-        }));
+            return options.shutdown() && outcome instanceof DrainOutcome.Drained
+                    ? waiting.until(() -> !node.isRunning() || isTakenOver.getAsBoolean())
+                    : Promise.done();
+        });
     }
 
     private static DrainListener reporting(
@@ -462,11 +456,10 @@ final class NodeVerbs {
         };
     }
 
-    private void boot(
-            SimNode node, Optional<ClusterVersion> version, Firing firing, Runnable next) {
+    private Promise<Unit> boot(SimNode node, Optional<ClusterVersion> version, Firing firing) {
         node.restart(version.orElse(node.binary()));
         firing.progress().reports(() -> node.name() + " was still starting");
-        startJudge.judge(List.of(node.location()), firing, next);
+        return startJudge.judge(List.of(node.location()), firing);
     }
 
     /**
@@ -493,7 +486,7 @@ final class NodeVerbs {
             down.forEach(node -> node.machine().boot());
             if (forNanos.isPresent()) {
                 firing.progress().healed();
-                startJudge.judge(gone, firing, firing.progress()::complete);
+                completeAfter(firing, startJudge.judge(gone, firing));
             } else {
                 startJudge.judgeBehind(due, firing);
             }

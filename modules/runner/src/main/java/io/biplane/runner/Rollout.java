@@ -1,5 +1,9 @@
 package io.biplane.runner;
 
+import io.biplane.base.async.Async;
+import io.biplane.base.async.Problem;
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.node.drain.DrainOptions;
@@ -78,6 +82,9 @@ final class Rollout {
     /** @param isPermanent whether waiting cannot help */
     private record Obstacle(String cause, boolean isPermanent) {}
 
+    /** Why the rollout stops before its end. */
+    private record Stuck(String message) implements Problem {}
+
     Rollout(ProcessVerb.Rollout verb, Firing firing, Surroundings run) {
         this.verb = verb;
         this.firing = firing;
@@ -90,51 +97,38 @@ final class Rollout {
                 .filter(node -> firing.nodes().contains(node.name()))
                 .map(SimNode::location)
                 .forEach(left::add);
-        next();
+        Async.during(() -> !hasEnded, this::turn)
+                .recover(Stuck.class, this::fail)
+                .detach();
     }
 
-    private void next() {
+    /** Replaces the next node, or waits for something after which the turn starts again. */
+    private Promise<Unit> turn() {
         left.removeIf(node -> !node.isMember());
         // Starting a node that is down takes nothing from the cluster.
         boolean isHarmless = !left.isEmpty() && !left.element().machine().isRunning();
         long deadlineNanos = deadlineNanos();
-        await(
-                () -> verb.waitsForReplication() && !isHarmless && unreadiness().isEmpty()
-                        ? underReplication()
-                        : Optional.empty(),
-                deadlineNanos,
-                () -> {
-                    if (unreadiness().isPresent()) {
-                        awaitReady(deadlineNanos);
-                    } else if (left.isEmpty()) {
-                        end();
-                    } else {
-                        withinBudget(left.remove());
-                    }
-                });
+        return await(
+                        () -> verb.waitsForReplication()
+                                        && !isHarmless
+                                        && unreadiness().isEmpty()
+                                ? underReplication()
+                                : Optional.empty(),
+                        deadlineNanos)
+                .andThen(() -> unreadiness().isPresent()
+                        ? awaitReady(deadlineNanos)
+                        : left.isEmpty() ? end() : withinBudget(left.element()));
     }
 
-    private void withinBudget(Location node) {
+    private Promise<Unit> withinBudget(Location node) {
         Optional<String> objection = objection(node);
-        if (objection.isEmpty()) {
-            await(() -> lackOfPower(node.machine()), deadlineNanos(), () -> {
-                if (unreadiness().isEmpty()) {
-                    terminate(node);
-                } else {
-                    left.addFirst(node);
-                    next();
-                }
-            });
-            return;
+        if (objection.isPresent()) {
+            firing.progress().heldBack(objection.get());
+            return until(() -> objection(node).isEmpty())
+                    .then(_ -> firing.progress().heldBack(""));
         }
-        firing.progress().heldBack(objection.get());
-        run.waiting().until(() -> isOver() || objection(node).isEmpty(), () -> {
-            if (!isOver()) {
-                firing.progress().heldBack("");
-                left.addFirst(node);
-                next();
-            }
-        });
+        return await(() -> lackOfPower(node.machine()), deadlineNanos())
+                .andThen(() -> unreadiness().isEmpty() ? terminate(node) : Promise.done());
     }
 
     private Optional<String> objection(Location node) {
@@ -145,32 +139,33 @@ final class Rollout {
                         firing.progress().atNanos());
     }
 
-    private void terminate(Location location) {
+    private Promise<Unit> terminate(Location location) {
         SimNode node = location.machine();
         if (!node.isRunning()) {
-            start(location);
-            return;
+            return start(location);
         }
         BooleanSupplier isTakenOver = node.isTakenOverFromNow();
         long killAtNanos = simulation.nowNanos() + verb.graceNanos();
         awaits(node.name() + " was still draining");
         node.drain(SIGTERM, _ -> {});
-        BooleanSupplier isGone = () -> !node.isRunning() || isTakenOver.getAsBoolean();
-        run.waiting()
-                .until(() -> isGone.getAsBoolean() || simulation.nowNanos() >= killAtNanos, () -> {
+        return run.waiting()
+                .until(() -> !node.isRunning()
+                        || isTakenOver.getAsBoolean()
+                        || simulation.nowNanos() >= killAtNanos)
+                .andThen(() -> {
                     if (!isTakenOver.getAsBoolean()) {
                         if (node.isRunning() && !node.isDrained() && !isOver()) {
                             noteKill(node);
                         }
-                        start(location);
-                    } else if (!isOver()) {
+                        return start(location);
+                    }
+                    if (!isOver()) {
                         // The SIGKILL was for the process that is gone, not for its successor.
                         firing.missed(
                                 StepOutcome.Ending.OVERLAPPED,
                                 "another step ended " + node.name() + " amid its drain");
-                        left.addFirst(location);
-                        next();
                     }
+                    return Promise.done();
                 });
     }
 
@@ -185,14 +180,16 @@ final class Rollout {
     }
 
     /** Kills the process if it still runs. */
-    private void start(Location location) {
+    private Promise<Unit> start(Location location) {
         SimNode node = location.machine();
         node.restart(verb.version().orElse(node.binary()));
-        replaced.add(location);
-        restartOnExit(location, BACK_OFF_NANOS_MIN);
+        replaced.add(left.remove());
+        restartOnExit(location, BACK_OFF_NANOS_MIN).detach();
         awaits(node.name() + " had not been probed yet");
         long deadlineNanos = deadlineNanos();
-        simulation.after(verb.readiness().delayNanos(), () -> awaitReady(deadlineNanos));
+        return run.waiting()
+                .sleep(verb.readiness().delayNanos())
+                .andThen(() -> awaitReady(deadlineNanos));
     }
 
     /**
@@ -201,78 +198,83 @@ final class Rollout {
      *
      * @param backOffNanos from the exit until the restart
      */
-    private void restartOnExit(Location location, long backOffNanos) {
+    private Promise<Unit> restartOnExit(Location location, long backOffNanos) {
         BooleanSupplier hasExited = () -> location.isMember()
                 && !location.machine().isRunning()
                 && location.machine().endedItself().isPresent();
-        run.waiting().until(() -> hasEnded || isOver() || hasExited.getAsBoolean(), () -> {
-            if (hasEnded || isOver()) {
-                return;
-            }
-            simulation.after(backOffNanos, () -> {
-                if (!hasEnded && !isOver() && hasExited.getAsBoolean()) {
-                    firing.progress()
-                            .note(location.machine().name() + " is started again by the rollout");
-                    location.machine().boot();
-                }
-                restartOnExit(location, Math.min(2 * backOffNanos, BACK_OFF_NANOS_MAX));
-            });
-        });
+        return until(() -> hasEnded || hasExited.getAsBoolean())
+                .andThen(() ->
+                        hasEnded ? Promise.<Unit>pending() : run.waiting().sleep(backOffNanos))
+                .andThen(() -> {
+                    if (!hasEnded && !isOver() && hasExited.getAsBoolean()) {
+                        firing.progress()
+                                .note(location.machine().name()
+                                        + " is started again by the rollout");
+                        location.machine().boot();
+                    }
+                    return restartOnExit(location, Math.min(2 * backOffNanos, BACK_OFF_NANOS_MAX));
+                });
     }
 
-    private void awaitReady(long deadlineNanos) {
-        await(
-                this::unreadiness,
-                deadlineNanos,
-                () -> stayReady(verb.readiness().minReadyNanos(), deadlineNanos));
+    private Promise<Unit> awaitReady(long deadlineNanos) {
+        return await(this::unreadiness, deadlineNanos)
+                .andThen(() -> stayReady(verb.readiness().minReadyNanos(), deadlineNanos));
     }
 
     /** A probe of any replaced node that fails starts {@code min_ready} again. */
-    private void stayReady(long leftNanos, long deadlineNanos) {
+    private Promise<Unit> stayReady(long leftNanos, long deadlineNanos) {
         long periodNanos = verb.readiness().periodNanos();
         awaits(replaced.getLast().machine().name() + " had not been ready for min_ready yet");
-        if (leftNanos < periodNanos) {
-            simulation.after(leftNanos, this::next);
-            return;
-        }
-        simulation.after(periodNanos, () -> {
-            if (unreadiness().isPresent()) {
-                awaitReady(deadlineNanos);
-            } else {
-                stayReady(leftNanos - periodNanos, deadlineNanos);
-            }
-        });
+        return leftNanos < periodNanos
+                ? run.waiting().sleep(leftNanos)
+                : run.waiting()
+                        .sleep(periodNanos)
+                        .andThen(() -> unreadiness().isPresent()
+                                ? awaitReady(deadlineNanos)
+                                : stayReady(leftNanos - periodNanos, deadlineNanos));
+    }
+
+    /** Never completes if the run ends first. */
+    private Promise<Unit> until(BooleanSupplier condition) {
+        return run.waiting()
+                .until(() -> isOver() || condition.getAsBoolean())
+                .andThen(() -> isOver() ? Promise.pending() : Promise.done());
     }
 
     /** Looks now and then once per probe period. If it gives up, the rollout stops and fails. */
-    private void await(Supplier<Optional<Obstacle>> look, long deadlineNanos, Runnable then) {
-        if (isOver()) {
-            return;
-        }
-        Optional<Obstacle> found = look.get();
-        if (found.isEmpty()) {
-            then.run();
-        } else if (found.get().isPermanent()) {
-            fail("the rollout cannot go on: " + found.get().cause());
-        } else if (simulation.nowNanos() >= deadlineNanos) {
-            fail("the rollout timed out after " + DurationText.print(verb.timeoutNanos()) + ": "
-                    + found.get().cause());
-        } else {
-            awaits(found.get().cause());
-            simulation.after(
-                    verb.readiness().periodNanos(), () -> await(look, deadlineNanos, then));
-        }
+    private Promise<Unit> await(Supplier<Optional<Obstacle>> look, long deadlineNanos) {
+        return run.waiting()
+                .repeat(
+                        verb.readiness().periodNanos(),
+                        () -> isOver()
+                                ? Promise.pending()
+                                : look.get()
+                                        .map(found -> onObstacle(found, deadlineNanos))
+                                        .orElse(Promise.ready(Optional.of(Unit.UNIT))));
     }
 
-    private void fail(String why) {
-        firing.progress().check(Outcome.BROKEN, firing.demand(), why);
+    private Promise<Optional<Unit>> onObstacle(Obstacle found, long deadlineNanos) {
+        if (found.isPermanent()) {
+            return Promise.failed(new Stuck("the rollout cannot go on: " + found.cause()));
+        }
+        if (simulation.nowNanos() >= deadlineNanos) {
+            return Promise.failed(new Stuck("the rollout timed out after "
+                    + DurationText.print(verb.timeoutNanos()) + ": " + found.cause()));
+        }
+        awaits(found.cause());
+        return Promise.ready(Optional.empty());
+    }
+
+    private Promise<Unit> fail(Stuck why) {
+        firing.progress().check(Outcome.BROKEN, firing.demand(), why.message());
         firing.progress().missed(StepOutcome.Ending.IN_PART, "the rollout stopped before its end");
-        end();
+        return end();
     }
 
-    private void end() {
+    private Promise<Unit> end() {
         hasEnded = true;
         firing.progress().complete();
+        return Promise.done();
     }
 
     private Optional<Obstacle> lackOfPower(SimNode node) {

@@ -1,5 +1,7 @@
 package io.biplane.runner;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.runner.VerbExecutor.Firing;
 import io.biplane.runner.api.StepOutcome;
 import io.biplane.runner.step.DisruptedNode;
@@ -48,9 +50,9 @@ final class StartJudge {
                 && !isWorthWaiting.test(node, firing.step());
     }
 
-    /** Goes on when the nodes, which have just been started, are up or will not be. */
-    void judge(List<Location> nodes, Firing firing, Runnable next) {
-        waiting.until(starts.areOver(nodes, one -> judge(one, firing)), next);
+    /** Completes when the nodes, which have just been started, are up or will not be. */
+    Promise<Unit> judge(List<Location> nodes, Firing firing) {
+        return waiting.until(starts.areOver(nodes, one -> judge(one, firing)));
     }
 
     /** The same, but what comes of them behind the run is only waited for. */

@@ -1,5 +1,7 @@
 package io.biplane.runner;
 
+import io.biplane.base.async.Promise;
+import io.biplane.base.async.Unit;
 import io.biplane.base.key.Timestamp;
 import io.biplane.runner.VerbExecutor.Firing;
 import io.biplane.runner.api.StepOutcome;
@@ -19,7 +21,6 @@ import org.jspecify.annotations.NullMarked;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -72,40 +73,39 @@ final class StreamVerbs {
         }
 
         /** A step that fires before its stream exists waits for it. */
-        private void withLeg(Consumer<Leg> action) {
-            await(
-                    "stream " + stream + " was not created",
-                    () -> leg().isPresent(),
-                    () -> action.accept(leg().orElseThrow()));
+        private Promise<Leg> awaitLeg() {
+            return await("stream " + stream + " was not created", () -> leg().isPresent())
+                    .map(_ -> leg().orElseThrow());
         }
 
         void alter(String action) {
-            withLeg(leg -> run(leg.to(), sql.alter(leg.to(), action), () -> end(Optional.empty())));
+            endAfter(awaitLeg().flatMap(leg -> run(leg.to(), sql.alter(leg.to(), action))));
         }
 
         void failOver(StreamVerb.Failover verb) {
-            withLeg(leg -> {
-                if (verb.isPlanned()) {
-                    switchOver(leg);
-                } else {
-                    complete(leg, verb.toNanos().map(world.streams()::timestamp), false);
-                }
-            });
+            endAfter(awaitLeg()
+                    .flatMap(leg -> verb.isPlanned()
+                            ? switchOver(leg)
+                            : complete(
+                                    leg, verb.toNanos().map(world.streams()::timestamp), false)));
         }
 
         /**
          * Clients are held only once the stream has a replicated time, because an initial scan may
          * take hours.
          */
-        private void switchOver(Leg leg) {
-            await("the initial scan did not end", () -> !leg.replicatedTime().isZero(), () -> {
-                held = world.loads().servedBy(leg.from());
-                held.forEach(load -> load.hold(true));
-                await(
-                        "operations of the clients were still in flight",
-                        () -> held.stream().allMatch(world.loads()::isAtRest),
-                        () -> complete(leg, Optional.of(afterLastWrite(leg)), true));
-            });
+        private Promise<Unit> switchOver(Leg leg) {
+            return await(
+                            "the initial scan did not end",
+                            () -> !leg.replicatedTime().isZero())
+                    .then(_ -> {
+                        held = world.loads().servedBy(leg.from());
+                        held.forEach(load -> load.hold(true));
+                    })
+                    .andThen(() -> await(
+                            "operations of the clients were still in flight",
+                            () -> held.stream().allMatch(world.loads()::isAtRest)))
+                    .andThen(() -> complete(leg, Optional.of(afterLastWrite(leg)), true));
         }
 
         /** No hybrid clock is ahead of the fastest physical one. */
@@ -119,35 +119,26 @@ final class StreamVerbs {
                             .orElseThrow());
         }
 
-        private void complete(Leg leg, Optional<Timestamp> time, boolean isPlanned) {
+        private Promise<Unit> complete(Leg leg, Optional<Timestamp> time, boolean isPlanned) {
+            String to = leg.to();
             boolean wasRequested = leg.hasFailoverTime();
-            run(
-                    leg.to(),
-                    sql.complete(leg.to(), time),
-                    () -> !wasRequested && leg.hasFailoverTime(),
-                    () -> {
-                        leg.onClientsFollow(isPlanned);
-                        poll(leg.to(), "data_state", "ready", () -> serve(leg));
-                    });
+            return run(to, sql.complete(to, time), () -> !wasRequested && leg.hasFailoverTime())
+                    .then(_ -> leg.onClientsFollow(isPlanned))
+                    .andThen(() -> poll(to, "data_state", "ready"))
+                    .andThen(() -> run(to, sql.alter(to, "START SERVICE SHARED")))
+                    .andThen(() ->
+                            await("no node served " + to, () -> world.streams().takesClients(to)))
+                    .andThen(() -> run(to, sql.defaultTarget(to)))
+                    .then(_ -> moveClients(leg));
         }
 
-        private void serve(Leg leg) {
-            Runnable move = () -> {
-                List<Load> moved = world.loads().servedBy(leg.from());
-                leg.onClientsSwitched(
-                        moved.stream().map(load -> load.config().name()).toList(),
-                        firedAtNanos,
-                        world.simulation().nowNanos());
-                moved.forEach(load -> world.loads().move(load, leg.to(), dnsTtlNanos));
-                end(Optional.empty());
-            };
-            run(
-                    leg.to(),
-                    sql.alter(leg.to(), "START SERVICE SHARED"),
-                    () -> await(
-                            "no node served " + leg.to(),
-                            () -> world.streams().takesClients(leg.to()),
-                            () -> run(leg.to(), sql.defaultTarget(leg.to()), move)));
+        private void moveClients(Leg leg) {
+            List<Load> moved = world.loads().servedBy(leg.from());
+            leg.onClientsSwitched(
+                    moved.stream().map(load -> load.config().name()).toList(),
+                    firedAtNanos,
+                    world.simulation().nowNanos());
+            moved.forEach(load -> world.loads().move(load, leg.to(), dnsTtlNanos));
         }
 
         void failBack() {
@@ -160,89 +151,82 @@ final class StreamVerbs {
                 return;
             }
             String old = last.get().from();
-            run(
-                    old,
-                    sql.alter(old, "STOP SERVICE"),
-                    () -> poll(old, "service_mode", "none", () -> replicateBack(last.get())));
+            endAfter(run(old, sql.alter(old, "STOP SERVICE"))
+                    .andThen(() -> poll(old, "service_mode", "none"))
+                    .andThen(() -> replicateBack(last.get()))
+                    .flatMap(this::switchOver));
         }
 
         /** The stream has caught up once it has replicated what its source had when it began. */
-        private void replicateBack(Leg last) {
+        private Promise<Leg> replicateBack(Leg last) {
             Timestamp begun = world.streams().timestamp(firing.progress().atNanos());
-            run(
-                    last.from(),
-                    sql.startReplication(last.from(), last.to()),
-                    () -> !leg().equals(Optional.of(last)),
-                    () -> withLeg(back -> await(
-                            "the old primary did not catch up",
-                            () -> back.replicatedTime().isAfter(begun),
-                            () -> switchOver(back))));
+            return run(
+                            last.from(),
+                            sql.startReplication(last.from(), last.to()),
+                            () -> !leg().equals(Optional.of(last)))
+                    .andThen(this::awaitLeg)
+                    .flatMap(back -> await(
+                                    "the old primary did not catch up",
+                                    () -> back.replicatedTime().isAfter(begun))
+                            .map(_ -> back));
         }
 
-        private void await(String otherwise, BooleanSupplier condition, Runnable next) {
+        private Promise<Unit> await(String otherwise, BooleanSupplier condition) {
             firing.progress().awaits(StepOutcome.Ending.CUT_OFF, otherwise);
-            waiting.until(condition, next);
+            return waiting.until(condition);
         }
 
         /** Repeats SHOW VIRTUAL CLUSTER until a column has a value. */
-        private void poll(String virtualCluster, String column, String value, Runnable next) {
-            firing.progress()
-                    .awaits(
-                            StepOutcome.Ending.CUT_OFF,
-                            "the " + column + " of " + virtualCluster + " did not become " + value);
-            send(
-                    virtualCluster,
-                    "SELECT " + column + " FROM [" + sql.show(virtualCluster) + "]",
-                    result -> {
-                        if (!result.isSuccess()) {
-                            end(result.error());
-                        } else if (result.rows().get(0).value(0).equals(value)) {
-                            next.run();
-                        } else {
-                            operator.later(() -> poll(virtualCluster, column, value, next));
-                        }
-                    });
+        private Promise<?> poll(String virtualCluster, String column, String value) {
+            String otherwise =
+                    "the " + column + " of " + virtualCluster + " did not become " + value;
+            String query = "SELECT " + column + " FROM [" + sql.show(virtualCluster) + "]";
+            return waiting.repeat(
+                    Operator.RETRY_NANOS,
+                    () -> send(virtualCluster, query, otherwise, () -> false)
+                            .map(result -> Optional.of(result.rows().get(0).value(0))
+                                    .filter(value::equals)));
         }
 
-        private void run(String virtualCluster, String statement, Runnable next) {
-            run(virtualCluster, statement, () -> false, next);
+        private Promise<Unit> run(String virtualCluster, String statement) {
+            return run(virtualCluster, statement, () -> false);
         }
 
         /**
          * @param hasTakenEffect whether an earlier attempt, whose answer was lost, is the cause of
          *     an error
          */
-        private void run(
+        private Promise<Unit> run(
+                String virtualCluster, String statement, BooleanSupplier hasTakenEffect) {
+            String otherwise = "there was no answer to " + Secrets.redact(statement);
+            return send(virtualCluster, statement, otherwise, hasTakenEffect).unit();
+        }
+
+        private Promise<StatementResult> send(
                 String virtualCluster,
                 String statement,
-                BooleanSupplier hasTakenEffect,
-                Runnable next) {
-            firing.progress()
-                    .awaits(
-                            StepOutcome.Ending.CUT_OFF,
-                            "there was no answer to " + Secrets.redact(statement));
-            send(virtualCluster, statement, result -> {
-                if (result.isSuccess() || hasTakenEffect.getAsBoolean()) {
-                    next.run();
-                } else {
-                    end(result.error());
-                }
-            });
+                String otherwise,
+                BooleanSupplier hasTakenEffect) {
+            firing.progress().awaits(StepOutcome.Ending.CUT_OFF, otherwise);
+            return operator.send(
+                            world.clusters().of(virtualCluster),
+                            statement,
+                            error -> AdminVerbs.isWanted(error, firing))
+                    .flatMap(result -> result.isSuccess() || hasTakenEffect.getAsBoolean()
+                            ? Promise.ready(result)
+                            : Promise.failed(result.error().orElseThrow()));
         }
 
-        private void send(
-                String virtualCluster, String statement, Consumer<StatementResult> answered) {
-            operator.send(
-                    world.clusters().of(virtualCluster),
-                    statement,
-                    error -> AdminVerbs.isWanted(error, firing),
-                    answered);
-        }
-
-        private void end(Optional<SqlError> error) {
-            held.forEach(load -> load.hold(false));
-            AdminVerbs.judge(error, firing);
-            firing.progress().complete();
+        /** The first statement that fails ends the step. */
+        private void endAfter(Promise<Unit> work) {
+            work.map(_ -> Optional.<SqlError>empty())
+                    .recover(SqlError.class, error -> Promise.ready(Optional.of(error)))
+                    .then(error -> {
+                        held.forEach(load -> load.hold(false));
+                        AdminVerbs.judge(error, firing);
+                        firing.progress().complete();
+                    })
+                    .detach();
         }
     }
 }

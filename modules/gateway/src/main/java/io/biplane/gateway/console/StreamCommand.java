@@ -227,20 +227,17 @@ public final class StreamCommand implements ConsoleCommand {
         Sql sql = rest.getFirst();
         run.streams()
                 .operator()
-                .send(
-                        sql.cluster(),
-                        sql.text(),
-                        _ -> false,
-                        result -> run.simulation()
-                                .after(rest.size() == 2 ? SPREAD_NANOS : 0, () -> {
-                                    if (result.isSuccess()) {
-                                        send(rest.subList(1, rest.size()), done);
-                                    } else {
-                                        done.accept(result.error()
-                                                .map(error -> sql.cluster().name() + "> "
-                                                        + Secrets.redact(sql.text()) + "\n"
-                                                        + error));
-                                    }
-                                }));
+                .send(sql.cluster(), sql.text(), _ -> false)
+                .then(result -> run.simulation().after(rest.size() == 2 ? SPREAD_NANOS : 0, () -> {
+                    if (result.isSuccess()) {
+                        send(rest.subList(1, rest.size()), done);
+                    } else {
+                        done.accept(result.error()
+                                .map(error -> sql.cluster().name() + "> "
+                                        + Secrets.redact(sql.text()) + "\n"
+                                        + error));
+                    }
+                }))
+                .detach();
     }
 }

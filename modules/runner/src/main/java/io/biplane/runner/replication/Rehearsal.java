@@ -123,17 +123,15 @@ public final class Rehearsal {
     }
 
     private void create(StreamSpec stream, BiConsumer<Long, String> notes) {
-        operator.send(
-                clusters.of(stream.to()),
-                sql.create(stream),
-                error -> false,
-                result -> result.error().ifPresent(error -> {
+        operator.send(clusters.of(stream.to()), sql.create(stream), _ -> false)
+                .then(result -> result.error().ifPresent(error -> {
                     String text = "stream " + stream.name() + " was refused: " + error.code() + " "
                             + error.message();
                     long atNanos = simulation.nowNanos() - zeroNanos;
                     refusals.put(stream.name(), Finding.broken(text, atNanos));
                     notes.accept(atNanos, text);
-                }));
+                }))
+                .detach();
     }
 
     private void onChange(TraceEvent event) {
