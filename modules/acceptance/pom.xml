@@ -20,6 +20,10 @@
 
   <dependencies>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-cli</artifactId><scope>test</scope></dependency>
+    <!-- For RunFingerprint alone. -->
+    <dependency><groupId>io.biplane</groupId><artifactId>biplane-bench</artifactId><version>${project.version}</version><scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>

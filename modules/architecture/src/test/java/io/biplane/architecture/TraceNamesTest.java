@@ -137,11 +137,9 @@ class TraceNamesTest {
     private static void addConcrete(JavaClass type, Set<String> messages) {
         boolean isAbstract =
                 type.isInterface() || type.getModifiers().contains(JavaModifier.ABSTRACT);
-        // The examples stand for users' own actors, whose messages need no name.
-        boolean isExample = type.getPackageName().endsWith(".example");
         // What goes between real machines is in no simulation's trace.
         boolean isReal = type.getPackageName().startsWith("io.biplane.clustered");
-        if (!isAbstract && !isExample && !isReal && !type.isAnonymousClass()) {
+        if (!isAbstract && !isReal && !type.isAnonymousClass()) {
             messages.add(type.getName());
         }
     }

@@ -2,7 +2,12 @@ package io.biplane.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.runner.fingerprint.RunFingerprint;
+import io.biplane.runner.BiplaneEngine;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.RunRequest;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -139,9 +144,17 @@ class ArchiveTest {
     void when_aScenarioRunsOnAJavaWithoutCompiler_then_itIsTheRunOfTheSourceTree()
             throws Exception {
         Path file = Files.writeString(folder.resolve("small.yaml"), SCENARIO);
-        String variant =
-                RunFingerprint.of(file, 1, folder.resolve("here")).lines().get(0);
-        String digest = variant.replaceFirst(".* digest (\\w+) .*", "$1");
+        RunHeader header = new RunHeader(
+                ScenarioFile.load(file, Overrides.NONE).scenarios(1),
+                file.toString(),
+                "",
+                List.of());
+        String digest = new BiplaneEngine()
+                .run(RunRequest.measuring(header, () -> false), RunObserver.NONE)
+                .variants()
+                .getFirst()
+                .trace()
+                .digest();
         Path empty = Files.createDirectory(folder.resolve("empty"));
         Unpacked.Ended run = archive.biplane(
                 empty,

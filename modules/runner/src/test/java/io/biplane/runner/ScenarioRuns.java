@@ -7,11 +7,11 @@ import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.ThresholdResult;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.runner.driven.Driver;
-import io.biplane.runner.fingerprint.WholeRun;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -22,13 +22,8 @@ final class ScenarioRuns {
 
     static RunResult file(Path file, long seed, Path folder, RunObserver observer)
             throws Exception {
-        return WholeRun.of(
-                new BiplaneEngine(true),
-                ScenarioFile.load(file, Overrides.NONE),
-                seed,
-                folder,
-                observer,
-                Runnable::run);
+        return whole(
+                ScenarioFile.load(file, Overrides.NONE), seed, folder, observer, Runnable::run);
     }
 
     /** The result of the only bound of a file in {@code src/test/resources/cases}. */
@@ -45,13 +40,21 @@ final class ScenarioRuns {
     static RunResult text(
             String text, long seed, Path folder, RunObserver observer, Executor executor)
             throws Exception {
-        return WholeRun.of(
-                new BiplaneEngine(true),
+        return whole(
                 ScenarioFile.parse("test.yaml", text, Overrides.NONE),
                 seed,
                 folder,
                 observer,
                 executor);
+    }
+
+    private static RunResult whole(
+            ScenarioFile file, long seed, Path folder, RunObserver observer, Executor executor)
+            throws Exception {
+        Files.createDirectories(folder);
+        RunHeader header = new RunHeader(file.scenarios(seed), file.file(), "unnamed", List.of());
+        RunRequest request = new RunRequest(header, folder, 1_000_000_000L, () -> false);
+        return new BiplaneEngine(true).run(request.on(executor), observer);
     }
 
     /** Runs one file and prints what a person would look at: {@code FILE SEED FOLDER}. */

@@ -2,9 +2,9 @@ package io.biplane.acceptance.delivered;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.bench.determinism.RunFingerprint;
+import io.biplane.bench.determinism.RunFingerprint.Ending;
 import io.biplane.runner.BiplaneEngine;
-import io.biplane.runner.fingerprint.RunFingerprint;
-import io.biplane.runner.fingerprint.RunFingerprint.Ending;
 import io.biplane.testkit.ChildJvm;
 
 import org.junit.jupiter.api.AfterAll;

@@ -1,7 +1,7 @@
 package io.biplane.acceptance.delivered;
 
+import io.biplane.bench.determinism.RunFingerprint;
 import io.biplane.runner.BiplaneEngine;
-import io.biplane.runner.fingerprint.RunFingerprint;
 
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.biplane.bench.determinism;
 
-import io.biplane.runner.fingerprint.RunFingerprint.Ending;
+import io.biplane.bench.determinism.RunFingerprint.Ending;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

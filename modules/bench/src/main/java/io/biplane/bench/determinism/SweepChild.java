@@ -1,6 +1,5 @@
 package io.biplane.bench.determinism;
 
-import io.biplane.runner.fingerprint.RunFingerprint;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.storage.file.FileTrees;
 

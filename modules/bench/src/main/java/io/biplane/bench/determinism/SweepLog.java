@@ -1,7 +1,6 @@
 package io.biplane.bench.determinism;
 
-import io.biplane.runner.fingerprint.RunFingerprint;
-import io.biplane.runner.fingerprint.RunFingerprint.Ending;
+import io.biplane.bench.determinism.RunFingerprint.Ending;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,8 @@ package io.biplane.bench.mutants;
 
 import com.sun.management.OperatingSystemMXBean;
 
+import io.biplane.bench.storm.Storm;
 import io.biplane.raft.RaftInvariantViolation;
-import io.biplane.raft.simulation.Storm;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.ScenarioEngine;

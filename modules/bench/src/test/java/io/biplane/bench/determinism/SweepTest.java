@@ -2,7 +2,7 @@ package io.biplane.bench.determinism;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.runner.fingerprint.RunFingerprint.Ending;
+import io.biplane.bench.determinism.RunFingerprint.Ending;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

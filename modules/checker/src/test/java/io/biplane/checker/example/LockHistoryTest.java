@@ -60,7 +60,7 @@ class LockHistoryTest {
     @Test
     void the_manual_shows_this_example() throws Exception {
         List<String> lines = Files.readAllLines(
-                Path.of("src/main/java/io/biplane/checker/example/LockHistory.java"));
+                Path.of("src/test/java/io/biplane/checker/example/LockHistory.java"));
         String code = String.join(
                 "\n",
                 lines.subList(

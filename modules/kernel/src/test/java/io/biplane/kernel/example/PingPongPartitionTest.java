@@ -35,7 +35,7 @@ class PingPongPartitionTest {
 
     @Test
     void when_theExampleIsCounted_then_theWholeFileHasAtMostFortyLines() throws IOException {
-        Path file = Path.of("src/main/java/io/biplane/kernel/example/PingPongPartition.java");
+        Path file = Path.of("src/test/java/io/biplane/kernel/example/PingPongPartition.java");
         assertThat(Files.readAllLines(file)).hasSizeLessThanOrEqualTo(40);
     }
 }

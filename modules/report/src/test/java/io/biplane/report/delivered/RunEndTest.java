@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.within;
 import io.biplane.report.export.OpenMetricsReader;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.VariantResult;
-import io.biplane.runner.fingerprint.WholeRun;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.testbed.detail.RawSample;

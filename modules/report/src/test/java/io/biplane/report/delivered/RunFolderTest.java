@@ -8,7 +8,6 @@ import io.biplane.report.svg.WrittenLabels;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
-import io.biplane.runner.fingerprint.WholeRun;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.Scenario;

@@ -2,9 +2,9 @@ package io.biplane.report.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.report.delivered.WholeRun;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.VariantResult;
-import io.biplane.runner.fingerprint.WholeRun;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.grammar.VerbKeys;

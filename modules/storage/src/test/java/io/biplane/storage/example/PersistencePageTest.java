@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 class PersistencePageTest {
     private static final Path PAGE = Path.of("../../docs/persistence-plugins.md");
     private static final Path EXAMPLE =
-            Path.of("src/main/java/io/biplane/storage/example/GuestBook.java");
+            Path.of("src/test/java/io/biplane/storage/example/GuestBook.java");
 
     @TempDir
     Path directory;

@@ -1,4 +1,4 @@
-package io.biplane.raft.simulation;
+package io.biplane.bench.storm;
 
 import io.biplane.raft.RaftInvariantViolation;
 import io.biplane.raft.ReplicaId;

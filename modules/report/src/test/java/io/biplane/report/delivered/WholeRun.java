@@ -1,4 +1,4 @@
-package io.biplane.runner.fingerprint;
+package io.biplane.report.delivered;
 
 import io.biplane.runner.BiplaneEngine;
 import io.biplane.runner.api.ReportWriter;
@@ -39,22 +39,10 @@ public final class WholeRun {
     public static RunResult of(
             ScenarioFile file, long seed, Path folder, RunObserver observer, Executor executor)
             throws IOException, InvalidScenario {
-        return of(new BiplaneEngine(), file, seed, folder, observer, executor);
-    }
-
-    /** The same by an engine, which may check what the command's does not. */
-    public static RunResult of(
-            BiplaneEngine engine,
-            ScenarioFile file,
-            long seed,
-            Path folder,
-            RunObserver observer,
-            Executor executor)
-            throws IOException, InvalidScenario {
         Files.createDirectories(folder);
         RunHeader header = new RunHeader(file.scenarios(seed), file.file(), NO_BUILD, List.of());
         RunRequest request = new RunRequest(header, folder, TICK_NANOS, () -> false).on(executor);
-        RunResult result = engine.run(request, observer);
+        RunResult result = new BiplaneEngine().run(request, observer);
         for (ReportWriter writer : ReportWriter.installed()) {
             writer.write(result, folder);
         }

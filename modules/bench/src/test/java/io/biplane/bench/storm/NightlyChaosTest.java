@@ -1,4 +1,4 @@
-package io.biplane.raft.simulation;
+package io.biplane.bench.storm;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,6 +1,6 @@
-package io.biplane.raft.simulation;
+package io.biplane.bench.storm;
 
-import static io.biplane.raft.simulation.SimulatedGroup.MILLI;
+import static io.biplane.bench.storm.SimulatedGroup.MILLI;
 
 import io.biplane.raft.truth.SeededRandom;
 

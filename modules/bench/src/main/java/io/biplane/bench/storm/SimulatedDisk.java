@@ -1,4 +1,4 @@
-package io.biplane.raft.simulation;
+package io.biplane.bench.storm;
 
 import io.biplane.raft.HardState;
 import io.biplane.raft.ReplicaId;

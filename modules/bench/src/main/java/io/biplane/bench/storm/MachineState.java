@@ -1,4 +1,4 @@
-package io.biplane.raft.simulation;
+package io.biplane.bench.storm;
 
 import io.biplane.raft.Payload;
 import io.biplane.raft.log.Snapshot;

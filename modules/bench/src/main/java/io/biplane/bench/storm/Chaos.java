@@ -1,4 +1,4 @@
-package io.biplane.raft.simulation;
+package io.biplane.bench.storm;
 
 /**
  * How hostile a run is; chances are per message, or per 100 ms for what happens to replicas and to

@@ -1,8 +1,11 @@
-package io.biplane.runner.fingerprint;
+package io.biplane.bench.determinism;
 
 import io.biplane.runner.BiplaneEngine;
 import io.biplane.runner.api.CheckResult;
+import io.biplane.runner.api.ReportWriter;
+import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.api.RunObserver;
+import io.biplane.runner.api.RunRequest;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.RunVerdict;
 import io.biplane.runner.api.ScenarioEngine.RunCrashed;
@@ -27,7 +30,8 @@ import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 /**
- * What a run came to, in lines that two processes can compare.
+ * What a run came to, in lines that two processes can compare. The run is made as the command makes
+ * it, with all its reports. Equal build, file and seed give equal lines.
  *
  * @param ending how it ended
  * @param lines verdict, digest and event count of each variant, what is in {@code complaints}, and
@@ -82,9 +86,15 @@ public record RunFingerprint(
             throws IOException, InvalidScenario {
         try {
             ScenarioFile scenario = ScenarioFile.load(file, Overrides.NONE);
-            return of(
-                    WholeRun.of(engine, scenario, seed, folder, RunObserver.NONE, executor),
-                    folder);
+            Files.createDirectories(folder);
+            RunHeader header =
+                    new RunHeader(scenario.scenarios(seed), scenario.file(), "unnamed", List.of());
+            RunRequest request = new RunRequest(header, folder, 1_000_000_000L, () -> false);
+            RunResult result = engine.run(request.on(executor), RunObserver.NONE);
+            for (ReportWriter writer : ReportWriter.installed()) {
+                writer.write(result, folder);
+            }
+            return of(result, folder);
         } catch (RunCrashed crash) {
             return of(crash);
         } finally {

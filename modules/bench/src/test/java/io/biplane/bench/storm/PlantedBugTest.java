@@ -1,4 +1,4 @@
-package io.biplane.raft.simulation;
+package io.biplane.bench.storm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,6 @@
-package io.biplane.raft.simulation;
+package io.biplane.bench.storm;
 
+import io.biplane.bench.storm.AimedCrashes.Window;
 import io.biplane.raft.ReplicaId;
 import io.biplane.raft.config.RaftConfig;
 import io.biplane.raft.core.RaftCore;
@@ -9,7 +10,6 @@ import io.biplane.raft.membership.MembershipChange;
 import io.biplane.raft.message.RaftMessage;
 import io.biplane.raft.port.LogWrite;
 import io.biplane.raft.port.Ready;
-import io.biplane.raft.simulation.AimedCrashes.Window;
 
 import java.util.Optional;
 
