@@ -2,18 +2,17 @@ package io.biplane.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.biplane.scenario.timeline.ApplicationFault;
-import io.biplane.scenario.timeline.InstanceFault;
-import io.biplane.scenario.timeline.Verb;
+import io.biplane.scenario.language.grammar.VerbKeys;
+import io.biplane.scenario.language.grammar.VerbShape;
 import io.biplane.scenario.timeline.VerbFacts;
 
 import org.junit.jupiter.api.Test;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The suites in {@code simulations} have a test for each fault that the language has, and for each
@@ -37,19 +36,16 @@ class SimulationsTest {
     private static final Pattern FIRST_WORD = Pattern.compile("`(\\w+)[^`]*`");
 
     @Test
-    void every_fault_is_injected_by_a_test() throws ReflectiveOperationException {
-        List<String> faults = facts(Verb.class).stream()
-                .filter(VerbFacts::fault)
-                .map(VerbFacts::word)
-                .toList();
+    void every_fault_is_injected_by_a_test() {
+        List<String> faults =
+                facts().filter(VerbFacts::fault).map(VerbFacts::word).toList();
 
         assertThat(faults).contains("kill").isSubsetOf(injected());
     }
 
     @Test
-    void every_verb_in_the_tables_of_faults_is_injected_by_a_test()
-            throws ReflectiveOperationException {
-        List<String> verbs = facts(Verb.class).stream().map(VerbFacts::word).toList();
+    void every_verb_in_the_tables_of_faults_is_injected_by_a_test() {
+        List<String> verbs = facts().map(VerbFacts::word).toList();
         List<String> named = STEP_CELL
                 .matcher(RepositoryText.all().get("docs/faults.md"))
                 .results()
@@ -77,17 +73,7 @@ class SimulationsTest {
         return injected;
     }
 
-    private static List<VerbFacts> facts(Class<?> verbs) throws ReflectiveOperationException {
-        if (verbs == ApplicationFault.class || verbs == InstanceFault.class) {
-            return List.of(); // it needs an application, and module junit tests it with one
-        }
-        if (!verbs.isSealed()) {
-            return List.of((VerbFacts) verbs.getField("FACTS").get(null));
-        }
-        List<VerbFacts> facts = new ArrayList<>();
-        for (Class<?> verb : verbs.getPermittedSubclasses()) {
-            facts.addAll(facts(verb));
-        }
-        return facts;
+    private static Stream<VerbFacts> facts() {
+        return VerbKeys.VERBS.stream().map(VerbShape::facts);
     }
 }

@@ -36,7 +36,6 @@ import io.biplane.scenario.language.bind.LiveNames;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
-import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.TimelineStep;
@@ -519,8 +518,7 @@ final class Trial {
                     .forEach(step -> run.excuse(step.id(), StepOutcome.Ending.CUT_OFF));
             boolean mayLackQuorum = inForce.stream()
                     .map(TimelineStep::verb)
-                    .anyMatch(verb ->
-                            FaultBudget.takesItsNodes(verb) || verb instanceof NetworkFault);
+                    .anyMatch(verb -> verb.cost().takesNodes() || verb instanceof NetworkFault);
             for (String end : trace.ends()) {
                 run.excuse(end, StepOutcome.Ending.OVERLAPPED);
                 if (mayLackQuorum) {

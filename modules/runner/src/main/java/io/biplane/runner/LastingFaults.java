@@ -149,8 +149,7 @@ final class LastingFaults {
     private void began(Firing firing, Fault fault, Danger danger) {
         String id = firing.step().id();
         Verb verb = firing.step().verb();
-        boolean isJudgedByRefusals =
-                verb instanceof MachineFault.DiskFull || verb instanceof MachineFault.SyncError;
+        boolean isJudgedByRefusals = MachineFault.Symptom.REFUSAL.isOf(verb);
         if (verb instanceof MachineFault
                 && verb.outlivesProcess()
                 && !showsInPowerLoss(verb)
@@ -218,7 +217,7 @@ final class LastingFaults {
     Set<String> underFaults(PendingRemedies remedies) {
         Set<String> machines = new TreeSet<>(hindered(remedies::endFault));
         machines.addAll(disruptions.kept(remedies::bringBack));
-        hindered(step -> step.verb() instanceof MachineFault.Pause).stream()
+        hindered(step -> step.verb().facts().endsWithResume()).stream()
                 .filter(remedies::mayEndPause)
                 .forEach(machines::add);
         world.clusters().nodes().stream()
@@ -261,7 +260,7 @@ final class LastingFaults {
     }
 
     private static boolean showsInPowerLoss(Verb verb) {
-        return verb instanceof MachineFault.TornTail || verb instanceof MachineFault.LostSync;
+        return verb instanceof MachineFault.OfDisk fault && fault.symptom().needsPowerLoss();
     }
 
     /** Whether the fault of a step is in force. */
@@ -404,7 +403,7 @@ final class LastingFaults {
                 .filter(fault -> fault.endangers(node))
                 .anyMatch(fault -> fault.danger() == Danger.CLOCKS
                         ? selfEnded.hasClockBeyondLimit(node)
-                        : !(fault.firing().step().verb() instanceof MachineFault.SlowDisk));
+                        : !MachineFault.Symptom.DELAY.isOf(fault.firing().step().verb()));
     }
 
     /** Such a fault answers for the node's end, and starts it at its own. */

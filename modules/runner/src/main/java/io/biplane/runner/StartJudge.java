@@ -7,9 +7,9 @@ import io.biplane.runner.api.StepOutcome;
 import io.biplane.runner.step.DisruptedNode;
 import io.biplane.runner.step.Starts;
 import io.biplane.runner.step.Waiting;
-import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.Refusal;
 import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.scenario.timeline.VerbFacts.Cost;
 import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.Location;
 import io.biplane.testbed.cluster.SimNode;
@@ -124,7 +124,7 @@ final class StartJudge {
             progress.note(node.name() + " has not come up: it has ended itself");
         } else if (node.hasMetDamage()) {
             String why = node.name() + " stays down with its damaged disk: " + refused.get();
-            if (FaultBudget.takesNodesInTurn(firing.step().verb())) {
+            if (firing.step().verb().cost() == Cost.NODES_IN_TURN) {
                 firing.missed(StepOutcome.Ending.OVERLAPPED, why); // it was meant to start it
             } else {
                 progress.note(why);

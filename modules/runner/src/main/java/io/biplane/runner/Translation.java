@@ -1,7 +1,6 @@
 package io.biplane.runner;
 
 import io.biplane.base.id.NodeId;
-import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Int8Span;
 import io.biplane.node.supervisor.EngineKind;
 import io.biplane.runner.own.OwnClass;
@@ -17,13 +16,17 @@ import io.biplane.scenario.model.StorageSpec;
 import io.biplane.scenario.model.VirtualClusterSpec;
 import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.scenario.timeline.AdminVerb;
+import io.biplane.scenario.timeline.ApplicationFault;
 import io.biplane.scenario.timeline.ClientFault;
 import io.biplane.scenario.timeline.InstanceFault;
 import io.biplane.scenario.timeline.LinkNoise;
 import io.biplane.scenario.timeline.MachineFault;
+import io.biplane.scenario.timeline.MarkVerb;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ObjectStoreOutage;
+import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.RangeRef;
+import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StreamVerb;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts;
@@ -153,133 +156,110 @@ public final class Translation {
 
     /** Good enough to tell a grave fault from a slight one, and no more. */
     private static long delayNanos(Verb verb) {
-        if (verb instanceof NetworkFault.SlowNetwork slow) {
-            double sendNanos =
-                    slow.bytesPerSecond() == 0 ? 0 : REQUEST_BYTES * 1e9 / slow.bytesPerSecond();
-            double lateNanos =
-                    slow.noise().reorderFraction() * slow.noise().reorderBy().meanNanos();
-            double copyNanos = slow.noise().duplicateFraction() * sendNanos;
-            return slow.spoiledFraction() >= 1
-                    ? Action.STOPS
-                    : slow.extra().meanNanos()
-                            + (long) (slow.spoiledFraction() * RESEND_NANOS
-                                    + sendNanos
-                                    + lateNanos
-                                    + copyNanos);
-        }
-        if (verb instanceof MachineFault.SlowDisk slow) {
-            return slow.sync().meanNanos();
-        }
-        if (verb instanceof MachineFault.SlowCpu slow) {
-            return (long) (slow.factor() * REQUEST_NANOS);
-        }
-        if (verb instanceof MachineFault.HeapPressure pressure) {
-            return pressure.pause().meanNanos();
-        }
-        if (verb instanceof MachineFault.LoseCores) {
-            return REQUEST_NANOS;
-        }
-        boolean isUnfelt = verb instanceof MachineFault.OfClock
-                || verb instanceof MachineFault.TornTail
-                || verb instanceof MachineFault.LostSync
-                || verb instanceof MachineFault.DamageDisk
-                || verb instanceof InstanceFault
-                || verb instanceof ObjectStoreOutage;
-        return isUnfelt ? 0 : Action.STOPS;
+        return switch (verb) {
+            case NetworkFault.SlowNetwork slow -> linkDelayNanos(slow);
+            case MachineFault.SlowDisk slow -> slow.sync().meanNanos();
+            case MachineFault.SlowCpu slow -> (long) (slow.factor() * REQUEST_NANOS);
+            case MachineFault.HeapPressure pressure -> pressure.pause().meanNanos();
+            case MachineFault.LoseCores _ -> REQUEST_NANOS;
+            case MachineFault.TornTail _, MachineFault.LostSync _, MachineFault.DamageDisk _ -> 0;
+            case MachineFault.OfClock _, InstanceFault _, ObjectStoreOutage _ -> 0;
+            case MachineFault.DiskStall _, MachineFault.DiskFull _, MachineFault.SyncError _ ->
+                Action.STOPS;
+            case MachineFault.Pause _, MachineFault.StallActor _, NetworkFault _, ProcessVerb _ ->
+                Action.STOPS;
+            case ClientFault _,
+                    ApplicationFault _,
+                    AdminVerb _,
+                    StreamVerb _,
+                    Remedy _,
+                    MarkVerb _ -> Action.STOPS;
+        };
+    }
+
+    private static long linkDelayNanos(NetworkFault.SlowNetwork slow) {
+        double sendNanos =
+                slow.bytesPerSecond() == 0 ? 0 : REQUEST_BYTES * 1e9 / slow.bytesPerSecond();
+        double lateNanos =
+                slow.noise().reorderFraction() * slow.noise().reorderBy().meanNanos();
+        double copyNanos = slow.noise().duplicateFraction() * sendNanos;
+        double addedNanos =
+                slow.spoiledFraction() * RESEND_NANOS + sendNanos + lateNanos + copyNanos;
+        return slow.spoiledFraction() >= 1
+                ? Action.STOPS
+                : slow.extra().meanNanos() + (long) addedNanos;
     }
 
     private static Subject subject(Verb verb) {
-        if (verb instanceof InstanceFault fault) {
-            return switch (fault.kind()) {
-                case KILL, POWER_OFF, RESTART -> Subject.NODE;
-                case PAUSE -> Subject.PROCESSOR;
-                case ISOLATE -> Subject.LINK;
-                case SLOW_NETWORK -> Subject.LATENCY;
-                case CLOCK_JUMP, CLOCK_SKEW -> Subject.CLOCK;
-            };
-        }
-        if (verb instanceof MachineFault.OfClock) {
-            return Subject.CLOCK;
-        }
-        if (verb instanceof MachineFault.StallActor) {
-            return Subject.ACTOR;
-        }
-        if (verb instanceof MachineFault.OfProcessor || verb instanceof ClientFault.PauseClients) {
-            return Subject.PROCESSOR;
-        }
-        if (verb instanceof MachineFault.OfDisk) {
-            return Subject.DISK;
-        }
-        if (verb instanceof NetworkFault.SlowNetwork slow && slow.spoiledFraction() == 0) {
-            return Subject.LATENCY;
-        }
-        if (verb instanceof NetworkFault) {
-            return Subject.LINK;
-        }
-        if (verb instanceof AdminVerb.TransferLease
-                || verb instanceof AdminVerb.TransferLeadership
-                || verb instanceof AdminVerb.Split) {
-            return Subject.RANGE;
-        }
-        return verb instanceof AdminVerb.Sql
-                        || verb instanceof AdminVerb.Backup
-                        || verb instanceof AdminVerb.Restore
-                        || verb instanceof StreamVerb
-                ? Subject.VIRTUAL_CLUSTER
-                : Subject.NODE;
+        return switch (verb) {
+            case InstanceFault fault ->
+                switch (fault.kind()) {
+                    case KILL, POWER_OFF, RESTART -> Subject.NODE;
+                    case PAUSE -> Subject.PROCESSOR;
+                    case ISOLATE -> Subject.LINK;
+                    case SLOW_NETWORK -> Subject.LATENCY;
+                    case CLOCK_JUMP, CLOCK_SKEW -> Subject.CLOCK;
+                };
+            case MachineFault.OfClock _ -> Subject.CLOCK;
+            case MachineFault.StallActor _ -> Subject.ACTOR;
+            case MachineFault.OfProcessor _, ClientFault.PauseClients _ -> Subject.PROCESSOR;
+            case MachineFault.OfDisk _ -> Subject.DISK;
+            case NetworkFault.SlowNetwork slow when slow.spoiledFraction() == 0 -> Subject.LATENCY;
+            case NetworkFault _ -> Subject.LINK;
+            case AdminVerb.HandOver _, AdminVerb.Split _ -> Subject.RANGE;
+            case AdminVerb.Sql _, AdminVerb.Backup _, AdminVerb.Restore _, StreamVerb _ ->
+                Subject.VIRTUAL_CLUSTER;
+            case AdminVerb.Finalize _, AdminVerb.SetSetting _, AdminVerb.Decommission _ ->
+                Subject.NODE;
+            case ClientFault.ConnectionStorm _, ApplicationFault _, ObjectStoreOutage _ ->
+                Subject.NODE;
+            case ProcessVerb _, Remedy _, MarkVerb _ -> Subject.NODE;
+        };
     }
 
     /** The workload a load asks for, on a table that is called as the load. */
     private static Workload workload(LoadSpec load) {
         String table = load.name();
-        WorkloadSpec spec = load.workload();
-        if (spec instanceof WorkloadSpec.Kv kv) {
-            return new KvWorkload(
-                    table,
-                    new KvWorkload.Options(
-                            kv.keys(),
-                            kv.queries().readPercent(),
-                            kv.queries().spanPercent(),
-                            kv.queries().statements(),
-                            kv.valueBytes(),
-                            kv.isDeclared()));
-        }
-        if (spec instanceof WorkloadSpec.Bank bank) {
-            return new BankWorkload(
-                    table,
-                    new BankWorkload.Options(
-                            bank.accounts(),
-                            BALANCE_IN_TRANSFERS * bank.transferMax(),
-                            bank.transferMax(),
-                            BANK_READ_PERCENT));
-        }
-        if (spec instanceof WorkloadSpec.Records records) {
-            return new RecordsWorkload(
-                    table,
-                    new RecordsWorkload.Options(
-                            records.rows(),
-                            records.readPercent(),
-                            records.schemaChangePercent(),
-                            records.hasIndex()));
-        }
-        if (spec instanceof WorkloadSpec.Append append) {
-            return new AppendWorkload(
-                    table,
-                    new AppendWorkload.Options(
-                            append.lists(),
-                            append.txnLengthMax(),
-                            append.think(),
-                            append.writesMax(),
-                            load.clients(),
-                            load.arrivals().model() == Arrivals.Model.CLOSED));
-        }
-        if (spec instanceof WorkloadSpec.Sql sql) {
-            return new SqlWorkload(sql, load::regionOf);
-        }
-        if (spec instanceof WorkloadSpec.Own own) {
-            return OwnClass.workloadOf(own.className());
-        }
-        throw new InvariantViolation("no clients for " + spec);
+        return switch (load.workload()) {
+            case WorkloadSpec.Kv kv ->
+                new KvWorkload(
+                        table,
+                        new KvWorkload.Options(
+                                kv.keys(),
+                                kv.queries().readPercent(),
+                                kv.queries().spanPercent(),
+                                kv.queries().statements(),
+                                kv.valueBytes(),
+                                kv.isDeclared()));
+            case WorkloadSpec.Bank bank ->
+                new BankWorkload(
+                        table,
+                        new BankWorkload.Options(
+                                bank.accounts(),
+                                BALANCE_IN_TRANSFERS * bank.transferMax(),
+                                bank.transferMax(),
+                                BANK_READ_PERCENT));
+            case WorkloadSpec.Records records ->
+                new RecordsWorkload(
+                        table,
+                        new RecordsWorkload.Options(
+                                records.rows(),
+                                records.readPercent(),
+                                records.schemaChangePercent(),
+                                records.hasIndex()));
+            case WorkloadSpec.Append append ->
+                new AppendWorkload(
+                        table,
+                        new AppendWorkload.Options(
+                                append.lists(),
+                                append.txnLengthMax(),
+                                append.think(),
+                                append.writesMax(),
+                                load.clients(),
+                                load.arrivals().model() == Arrivals.Model.CLOSED));
+            case WorkloadSpec.Sql sql -> new SqlWorkload(sql, load::regionOf);
+            case WorkloadSpec.Own own -> OwnClass.workloadOf(own.className());
+        };
     }
 
     /**

@@ -13,7 +13,6 @@ import io.biplane.runner.step.Waiting;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.ApplicationFault;
 import io.biplane.scenario.timeline.ClientFault;
-import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.InstanceFault;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.MarkVerb;
@@ -27,6 +26,8 @@ import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts;
+import io.biplane.scenario.timeline.VerbFacts.Cost;
+import io.biplane.scenario.timeline.VerbFacts.Trait;
 import io.biplane.testbed.border.Border;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
@@ -156,23 +157,28 @@ final class VerbExecutor {
         List<List<String>> machines(World world) {
             Verb verb = step.verb();
             List<List<String>> all = new ArrayList<>(sides);
-            if (verb instanceof ClientFault fault) {
-                all.add(world.loads().hostsOf(fault.load()));
-            } else if (verb instanceof ApplicationFault) {
-                all.add(List.of(Border.HOST));
-            } else if (verb instanceof InstanceFault fault) {
-                all.add(List.of(fault.host()));
-            } else if (verb instanceof ProcessVerb.MoveNode move) {
-                all.add(List.of(move.to().toString()));
-            } else if (verb instanceof NetworkFault.Partition partition) {
-                partition
-                        .clientsSide()
-                        .ifPresent(side -> all.set(
-                                side,
-                                Stream.concat(
-                                                all.get(side).stream(),
-                                                world.loads().hostsOf(all.get(side)).stream())
-                                        .toList()));
+            switch (verb) {
+                case ClientFault fault -> all.add(world.loads().hostsOf(fault.load()));
+                case ApplicationFault _ -> all.add(List.of(Border.HOST));
+                case InstanceFault fault -> all.add(List.of(fault.host()));
+                case ProcessVerb.MoveNode move -> all.add(List.of(move.to().toString()));
+                case NetworkFault.Partition partition ->
+                    partition
+                            .clientsSide()
+                            .ifPresent(side -> all.set(
+                                    side,
+                                    Stream.concat(
+                                                    all.get(side).stream(),
+                                                    world.loads().hostsOf(all.get(side)).stream())
+                                            .toList()));
+                case ProcessVerb _,
+                        AdminVerb _,
+                        StreamVerb _,
+                        MachineFault _,
+                        NetworkFault _,
+                        ObjectStoreOutage _,
+                        Remedy _,
+                        MarkVerb _ -> {}
             }
             return Spares.addTo(all, verb, world.clusters());
         }
@@ -266,9 +272,7 @@ final class VerbExecutor {
                             || world.simulation().nowNanos() >= deadline;
                 },
                 look -> {
-                    if (step.verb().sides().stream()
-                            .flatMap(List::stream)
-                            .anyMatch(Target.StagedGateway.class::isInstance)) {
+                    if (step.verb().targets().anyMatch(Target.StagedGateway.class::isInstance)) {
                         world.stagings().onStaging(look);
                     }
                 },
@@ -308,7 +312,7 @@ final class VerbExecutor {
         if (!(next.verb() instanceof Remedy)) {
             disruptions.endDue(world.simulation().nowNanos());
         }
-        if (next.verb().facts().fault() || FaultBudget.takesNodesInTurn(next.verb())) {
+        if (next.verb().facts().fault() || next.verb().cost() == Cost.NODES_IN_TURN) {
             waiting.serveLine();
         }
         return down.stream().filter(SimNode::isRunning).toList();
@@ -430,7 +434,7 @@ final class VerbExecutor {
     }
 
     private Optional<String> ambiguity(TimelineStep step) {
-        return targets.ambiguity(step.verb().sides().stream().flatMap(List::stream));
+        return targets.ambiguity(step.verb().targets());
     }
 
     private void findsNobody(Firing firing) {
@@ -538,7 +542,7 @@ final class VerbExecutor {
             world.simulation().calm(false);
         }
         guard.begins(firing.step(), firing.sides(), firing.progress().atNanos());
-        if (verb instanceof ProcessVerb.PowerOff || verb instanceof ProcessVerb.MoveNode) {
+        if (verb.has(Trait.CUTS_POWER)) {
             lasting.powerIsLost(firing.nodes());
         }
         world.inventory().before(verb, firing.sides(), targets::nameOf);

@@ -16,6 +16,7 @@ import io.biplane.scenario.language.grammar.StepKeys;
 import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.grammar.VerbShape;
 import io.biplane.scenario.language.schema.SchemaKey;
+import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.Condition;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.Target;
@@ -79,7 +80,9 @@ class GoldenRunsCoverageTest {
         assertCovered(
                 "refused/",
                 VerbKeys.VERBS.stream()
-                        .filter(verb -> verb.section().keys().contains(VerbKeys.EXPECT_ERROR))
+                        .filter(verb -> verb.section()
+                                .keys()
+                                .contains(VerbKeys.of(AdminVerb.Sql.class).key("expect_error")))
                         .map(VerbShape::word),
                 (word, file) -> has(file, "^held    step .*: refused: ")
                         && has(file, "^BROKEN  step .* was not refused"));

@@ -8,8 +8,8 @@ import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.VirtualClusterSpec;
 import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.scenario.timeline.AdminVerb;
-import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.scenario.timeline.VerbFacts.Trait;
 
 /**
  * An estimate of what a run costs a warm JVM. The constants are fitted to the bundled scenarios and
@@ -161,9 +161,7 @@ public record RunCost(
                 passes += !backup.isIncremental() && backup.virtualCluster().equals(name) ? 1 : 0;
             } else if (step.verb() instanceof AdminVerb.Restore) {
                 passes += cluster.voters() / Math.max(1, sources);
-            } else if (step.verb() instanceof ProcessVerb.Wipe
-                    || step.verb() instanceof AdminVerb.Decommission
-                    || step.verb() instanceof ProcessVerb.AddNode) {
+            } else if (step.verb().has(Trait.MOVES_REPLICAS)) {
                 passes += (double) cluster.voters() / cluster.nodes().size();
             }
         }

@@ -9,7 +9,7 @@ import io.biplane.runner.step.DisruptedNode;
 import io.biplane.scenario.language.StepReader;
 import io.biplane.scenario.timeline.InstanceFault;
 import io.biplane.scenario.timeline.ProcessVerb;
-import io.biplane.scenario.timeline.Remedy;
+import io.biplane.scenario.timeline.Remedies;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts.Effect;
@@ -248,7 +248,7 @@ final class RunChaos extends InstanceFaultCalls implements Chaos {
 
     private static void begin(RunningTest test, TimelineStep read, StepOutcome.Ending... excused) {
         long now = test.run().nowNanos();
-        if (read.verb() instanceof Remedy.Heal heal && heal.stepId().isEmpty()) {
+        if (Remedies.isHealOfAll(read.verb())) {
             test.trace().healsAll(test.run());
         }
         test.run()

@@ -6,8 +6,8 @@ import io.biplane.base.key.Span;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.scenario.model.Scenario;
-import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.Verb;
+import io.biplane.scenario.timeline.VerbFacts.Cost;
 import io.biplane.sql.ast.ObjectType;
 import io.biplane.sql.catalog.CatalogKeys;
 import io.biplane.sql.catalog.CatalogSnapshot;
@@ -54,8 +54,8 @@ public final class Inventory {
 
     public Inventory(Scenario scenario, SimClusters clusters) {
         this.clusters = clusters;
-        this.mayLose =
-                scenario.timeline().stream().anyMatch(step -> FaultBudget.isForGood(step.verb()));
+        this.mayLose = scenario.timeline().stream()
+                .anyMatch(step -> step.verb().cost() == Cost.NODES_FOR_GOOD);
     }
 
     /**
@@ -65,8 +65,8 @@ public final class Inventory {
      * @param names what people call a range, by its full id
      */
     public void before(Verb verb, List<List<String>> sides, UnaryOperator<String> names) {
-        mayLose |= FaultBudget.isForGood(verb);
-        if (!mayLose || !FaultBudget.takesItsNodes(verb)) {
+        mayLose |= verb.cost() == Cost.NODES_FOR_GOOD;
+        if (!mayLose || !verb.cost().takesNodes()) {
             return;
         }
         List<String> taken = sides.stream().flatMap(List::stream).toList();

@@ -11,11 +11,12 @@ import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.FaultBudget;
-import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
+import io.biplane.scenario.timeline.VerbFacts.Cost;
+import io.biplane.scenario.timeline.VerbFacts.Trait;
 import io.biplane.testbed.cluster.Availability;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
@@ -77,7 +78,7 @@ public final class BudgetGuard {
         Verb verb = step.verb();
         return budget.quietAt(atNanos)
                 .filter(quiet -> verb.facts().fault()
-                        || FaultBudget.takesNodesInTurn(verb) && !isWrittenIn(quiet, step))
+                        || verb.cost() == Cost.NODES_IN_TURN && !isWrittenIn(quiet, step))
                 .map(quiet -> "it is quiet until " + DurationText.print(quiet.untilNanos()))
                 .or(() -> clusters.all().stream()
                         .flatMap(cluster -> objection(step, sides, atNanos, cluster).stream())
@@ -115,7 +116,7 @@ public final class BudgetGuard {
         if (taken.isEmpty()) {
             return Optional.empty();
         }
-        if (!FaultBudget.cutsItsSides(verb) && !(verb instanceof NetworkFault.PartitionRing)) {
+        if (verb.cost() != Cost.LINKS && verb.cost() != Cost.RING) {
             taken.addAll(relyingOn(taken, cluster, unavailable));
         }
         Set<String> without = new TreeSet<>(unavailable);
@@ -181,14 +182,14 @@ public final class BudgetGuard {
 
     /** Who moves to a machine that loses its syncs is no better off than who is there already. */
     private boolean isForGood(Verb verb) {
-        return FaultBudget.isForGood(verb)
+        return verb.cost() == Cost.NODES_FOR_GOOD
                 || verb instanceof ProcessVerb.MoveNode move
                         && clusters.node(move.to().toString()).losesSyncs();
     }
 
     /** What a machine that loses its syncs has acknowledged goes with its power. */
     private boolean forgets(Verb verb, List<List<String>> sides) {
-        return (verb instanceof ProcessVerb.PowerOff || verb instanceof ProcessVerb.MoveNode)
+        return verb.has(Trait.CUTS_POWER)
                 && sides.get(0).stream()
                         .map(clusters::node)
                         .anyMatch(
@@ -226,18 +227,18 @@ public final class BudgetGuard {
     private static Set<String> taken(
             Verb verb, List<List<String>> sides, SimCluster cluster, Set<String> away) {
         Set<String> taken = new TreeSet<>();
-        if (FaultBudget.takesItsNodes(verb)) {
+        if (verb.cost().takesNodes()) {
             sides.forEach(taken::addAll);
-        } else if (FaultBudget.cutsItsSides(verb)) {
+        } else if (verb.cost() == Cost.LINKS) {
             sides.forEach(taken::addAll);
             sides.stream()
                     .max(Comparator.comparingInt(List::size))
                     .ifPresent(largest -> largest.forEach(taken::remove));
             taken.addAll(cutOff((from, to) -> areApart(from, to, sides), cluster, away));
-        } else if (verb instanceof NetworkFault.PartitionRing) {
+        } else if (verb.cost() == Cost.RING) {
             taken.addAll(
                     cutOff((from, to) -> Faults.ringCuts(sides.get(0), from, to), cluster, away));
-        } else if (FaultBudget.takesNodesInTurn(verb)) {
+        } else if (verb.cost() == Cost.NODES_IN_TURN) {
             sides.get(0).stream()
                     .min(Comparator.comparing(name -> !away.contains(name)))
                     .ifPresent(taken::add);

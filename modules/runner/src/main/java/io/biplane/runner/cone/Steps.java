@@ -3,6 +3,7 @@ package io.biplane.runner.cone;
 import io.biplane.runner.cone.SpaceTime.Kind;
 import io.biplane.runner.cone.SpaceTime.Mark;
 import io.biplane.scenario.timeline.AdminVerb;
+import io.biplane.scenario.timeline.VerbFacts;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.detail.OperationPath;
 import io.biplane.testbed.result.FaultWindow;
@@ -45,7 +46,10 @@ final class Steps {
         Comparator<FaultWindow> earlier = Comparator.comparingLong(FaultWindow::fromNanos);
         return read.cone().ends().isSeenLater()
                 ? Comparator.comparing((FaultWindow step) -> !step.action().isFault()
-                                && !step.action().verb().equals(AdminVerb.Sql.FACTS.word()))
+                                && !step.action()
+                                        .verb()
+                                        .equals(VerbFacts.of(AdminVerb.Sql.class)
+                                                .word()))
                         .thenComparing(earlier)
                 : earlier.reversed();
     }

@@ -14,6 +14,7 @@ import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.scenario.timeline.VerbFacts.Role;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Outcome;
@@ -418,8 +419,7 @@ public final class ThresholdEvaluator {
             return Optional.empty();
         }
         List<String> ids = scenario.steps(named.step()).stream()
-                .filter(step -> step.verb() instanceof ProcessVerb.Drain
-                        || step.verb() instanceof ProcessVerb.Stop
+                .filter(step -> step.verb().facts().role() == Role.DRAIN
                         || step.verb() instanceof ProcessVerb.Restart)
                 .map(TimelineStep::id)
                 .toList();

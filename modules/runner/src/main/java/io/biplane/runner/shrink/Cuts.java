@@ -203,14 +203,15 @@ public final class Cuts {
 
     /** Of such a step the binder takes it that its {@code for} passes. */
     private static boolean endsProcess(Tree step) {
-        return VerbKeys.VERBS.stream()
-                .anyMatch(verb -> verb.facts().effect() == VerbFacts.Effect.ENDS
-                        && step.at(verb.word()).isPresent());
+        return VerbKeys.of(step)
+                .filter(verb -> verb.facts().effect() == VerbFacts.Effect.ENDS)
+                .isPresent();
     }
 
     private static boolean isRemedy(Tree step) {
-        return Stream.of(VerbKeys.HEAL, VerbKeys.RESUME)
-                .anyMatch(verb -> step.at(verb.word()).isPresent());
+        return VerbKeys.of(step)
+                .filter(verb -> verb.facts().role() == VerbFacts.Role.REMEDY)
+                .isPresent();
     }
 
     /** A window that has begun stays whole: a shorter one would demand recovery sooner. */

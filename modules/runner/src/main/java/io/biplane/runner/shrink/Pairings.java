@@ -2,7 +2,7 @@ package io.biplane.runner.shrink;
 
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.ProcessVerb;
-import io.biplane.scenario.timeline.Remedy;
+import io.biplane.scenario.timeline.Remedies;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts.Effect;
@@ -10,11 +10,9 @@ import io.biplane.testbed.result.FaultWindow;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -27,9 +25,6 @@ import java.util.regex.Pattern;
 public record Pairings(List<Pair> pairs) {
     /** Of a failure that no length of a fault excuses. */
     public static final Pairings NONE = new Pairings(List.of());
-
-    private static final Set<Effect> ENDED_BY_A_START =
-            EnumSet.of(Effect.ENDS, Effect.DRAINS, Effect.DRAINS_AND_ENDS);
 
     /** The name of a setting that is set or reset, or of a service that is stopped or started. */
     private static final Pattern CHANGED = Pattern.compile(
@@ -60,12 +55,12 @@ public record Pairings(List<Pair> pairs) {
                 boolean isInForce = step.verb().facts().fault()
                         && later.fromNanos() - fault.fromNanos()
                                 < step.forNanos().orElse(Long.MAX_VALUE);
-                boolean isHealed = verb instanceof Remedy.Heal heal && heals(heal, step);
+                boolean isHealed = Remedies.heals(verb, step);
                 boolean isUndone = changed.isPresent() && changed.equals(changedBy(verb));
                 if (isUndone
                         || isInForce
                                 && (isHealed
-                                        || brings(verb, step)
+                                        || Remedies.bringsBack(verb, step.verb())
                                                 && left.removeAll(later.machines()))) {
                     pairs.add(new Pair(fault.step(), later.step(), later.fromNanos()));
                 }
@@ -98,9 +93,9 @@ public record Pairings(List<Pair> pairs) {
         Verb first = before.verb();
         Verb second = step.verb();
         boolean isApart = Collections.disjoint(earlier.machines(), later.machines());
-        boolean isHandOver = first instanceof AdminVerb.TransferLease
-                || first instanceof AdminVerb.TransferLeadership;
-        if (first instanceof AdminVerb.SetSetting || isHandOver && isApart) {
+
+        if (first instanceof AdminVerb.SetSetting
+                || first instanceof AdminVerb.HandOver && isApart) {
             return !before.disturbs() && (step.disturbs() || second.effect() != Effect.NONE);
         }
         boolean endsProcess =
@@ -144,20 +139,6 @@ public record Pairings(List<Pair> pairs) {
                     : Optional.empty();
         }
         return Optional.empty();
-    }
-
-    private static boolean heals(Remedy.Heal heal, TimelineStep fault) {
-        return heal.stepId()
-                .map(fault::isCalled)
-                .orElse(fault.verb().facts().heals() && fault.verb().effect() != Effect.ENDS);
-    }
-
-    /** Whether a verb brings back the nodes that a fault has taken. */
-    private static boolean brings(Verb verb, TimelineStep fault) {
-        Effect effect = fault.verb().effect();
-        boolean starts = verb.effect() == Effect.BOOTS || verb.effect() == Effect.REPLACES;
-        return verb instanceof Remedy.Resume && effect == Effect.PAUSES
-                || starts && ENDED_BY_A_START.contains(effect);
     }
 
     /** Those of which a file has both steps. */

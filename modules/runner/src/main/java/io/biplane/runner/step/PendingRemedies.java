@@ -2,19 +2,18 @@ package io.biplane.runner.step;
 
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.AdminVerb;
-import io.biplane.scenario.timeline.ProcessVerb;
-import io.biplane.scenario.timeline.Remedy;
+import io.biplane.scenario.timeline.Remedies;
 import io.biplane.scenario.timeline.StepTrigger;
-import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
+import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts.Effect;
+import io.biplane.scenario.timeline.VerbFacts.Trait;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** What is still to come in a run that ends faults: steps of its file, and quiet windows. */
 public final class PendingRemedies {
@@ -44,7 +43,7 @@ public final class PendingRemedies {
     public boolean mayDecommission(String machine, TimelineStep step) {
         return notBehind(step, written).stream()
                 .anyMatch(other -> other.verb() instanceof AdminVerb.Decommission leave
-                        && mayMean(leave.nodes(), machine));
+                        && leave.mayMean(machine));
     }
 
     private static List<TimelineStep> notBehind(TimelineStep step, List<TimelineStep> steps) {
@@ -79,51 +78,40 @@ public final class PendingRemedies {
         return step.forNanos().isPresent()
                 || quietWindows > 0
                 || written.stream().noneMatch(other -> other.id().equals(step.id()))
-                || verbs(Remedy.Heal.class)
-                        .anyMatch(heal -> heal.stepId().filter(step::isCalled).isPresent());
+                || isToCome(verb -> Remedies.names(verb, step));
     }
 
     /** Whether the fault of a step, one of network, disk, processor or clock, is going to end. */
     public boolean endFault(TimelineStep step) {
-        return bringBack(step)
-                || verbs(Remedy.Heal.class).anyMatch(heal -> heal.stepId().isEmpty());
+        return bringBack(step) || isToCome(Remedies::isHealOfAll);
     }
 
     /** Whether a step is still to come that may start a process on a machine. */
     public boolean mayStart(String machine) {
-        return verbs(ProcessVerb.class)
-                .filter(verb -> verb.effect() == Effect.BOOTS || verb.effect() == Effect.REPLACES)
-                .anyMatch(verb -> mayMean(verb.nodes(), machine));
+        return isToCome(verb -> verb.effect().starts() && verb.mayMean(machine));
     }
 
     /** The same, or one that may resume its process, or end it for a while. */
     public boolean mayEndPause(String machine) {
         return mayStart(machine)
-                || verbs(Remedy.Resume.class).anyMatch(resume -> mayMean(resume.nodes(), machine))
+                || isToCome(verb -> verb.effect() == Effect.RESUMES && verb.mayMean(machine))
                 || mayEndForAWhile(machine, verb -> true);
     }
 
     /** Whether a step is still to come that takes over a machine which is down, and starts it. */
     public boolean mayCycle(String machine) {
-        return mayEndForAWhile(
-                machine,
-                verb -> verb instanceof ProcessVerb.PowerOff || verb instanceof ProcessVerb.Wipe);
+        return mayEndForAWhile(machine, verb -> verb.has(Trait.TAKES_OVER));
     }
 
-    private boolean mayEndForAWhile(String machine, Predicate<ProcessVerb> isMeant) {
+    private boolean mayEndForAWhile(String machine, Predicate<Verb> isMeant) {
         return pending.stream()
-                .anyMatch(step -> step.verb() instanceof ProcessVerb verb
-                        && verb.effect() == Effect.ENDS
-                        && isMeant.test(verb)
-                        && mayMean(verb.nodes(), machine)
+                .anyMatch(step -> step.verb().effect() == Effect.ENDS
+                        && isMeant.test(step.verb())
+                        && step.verb().mayMean(machine)
                         && bringBack(step));
     }
 
-    private static boolean mayMean(List<Target> targets, String machine) {
-        return targets.stream().anyMatch(target -> target.mayBe(machine));
-    }
-
-    private <T> Stream<T> verbs(Class<T> type) {
-        return pending.stream().map(TimelineStep::verb).filter(type::isInstance).map(type::cast);
+    private boolean isToCome(Predicate<Verb> isMeant) {
+        return pending.stream().map(TimelineStep::verb).anyMatch(isMeant);
     }
 }

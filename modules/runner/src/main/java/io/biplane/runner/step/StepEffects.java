@@ -8,11 +8,17 @@ import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.ActorName;
 import io.biplane.scenario.timeline.AdminVerb;
+import io.biplane.scenario.timeline.ApplicationFault;
+import io.biplane.scenario.timeline.ClientFault;
+import io.biplane.scenario.timeline.InstanceFault;
 import io.biplane.scenario.timeline.MachineFault;
+import io.biplane.scenario.timeline.MarkVerb;
 import io.biplane.scenario.timeline.NetworkFault;
+import io.biplane.scenario.timeline.ObjectStoreOutage;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.scenario.timeline.Remedy;
+import io.biplane.scenario.timeline.StreamVerb;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts;
@@ -64,55 +70,54 @@ public final class StepEffects {
     }
 
     private Optional<String> idle(Verb verb, SimNode node, Predicate<SimNode> runs) {
-        if (verb instanceof AdminVerb.TransferLease transfer) {
-            return idle(transfer.range(), node, SimCluster::leaseholder, "the lease");
+        String name = node.name();
+        return switch (verb) {
+            case AdminVerb.TransferLease transfer ->
+                idle(transfer.range(), node, SimCluster::leaseholder, "the lease");
+            case AdminVerb.TransferLeadership transfer ->
+                idle(transfer.range(), node, SimCluster::leader, "leadership");
+            case MachineFault.StallActor stall
+            when stall.actor() instanceof ActorName.Replica replica ->
+                withoutReplica(replica.range(), node).or(() -> withoutProcess(node, runs));
+            case Remedy.Resume _ -> when(!node.host().cpu().isPaused(), name + " is not paused");
+            case ProcessVerb.Drain drain
+            when !drain.shutdown() && node.isDrained() -> Optional.of(name + " is drained already");
+            case MachineFault.LoseCores _
+            when node.host().cpu().cores() == 1 -> Optional.of(name + " has one core, which stays");
+            case ProcessVerb.UpgradeBinary upgrade -> withBinary(upgrade.version(), node);
+            case ProcessVerb.Rollback rollback -> withBinary(rollback.version(), node);
+            case ProcessVerb.AddNode _ -> when(node.isRunning(), name + " runs already");
+            case AdminVerb.Decommission leave -> withoutMember(leave, node);
+            // A node without a process can still lose its power, with what was not synced.
+            case ProcessVerb.Wipe _, ProcessVerb.PowerOff _
+            when !clusters.nodes().contains(node) -> Optional.of(name + " has no node");
+            case ProcessVerb.PowerOff _ ->
+                when(!node.host().isPowered(), name + " is switched off already");
+            case ProcessVerb.Wipe _ -> Optional.empty();
+            // It is kept down.
+            case ProcessVerb.Kill _ when node.endedItself().isPresent() -> Optional.empty();
+            case ProcessVerb _,
+                    MachineFault _,
+                    NetworkFault _,
+                    ClientFault _,
+                    ObjectStoreOutage _,
+                    ApplicationFault _,
+                    InstanceFault _ ->
+                verb.facts().fault() ? withoutProcess(node, runs) : Optional.empty();
+            case AdminVerb _, StreamVerb _, Remedy _, MarkVerb _ -> Optional.empty();
+        };
+    }
+
+    private static Optional<String> withoutMember(AdminVerb.Decommission leave, SimNode node) {
+        if (!leave.isOfWiped() && !node.location().isMember()) {
+            return Optional.of(node.name() + " is decommissioned already");
         }
-        if (verb instanceof AdminVerb.TransferLeadership transfer) {
-            return idle(transfer.range(), node, SimCluster::leader, "leadership");
-        }
-        if (verb instanceof MachineFault.StallActor stall
-                && stall.actor() instanceof ActorName.Replica replica) {
-            return withoutReplica(replica.range(), node).or(() -> withoutProcess(node, runs));
-        }
-        if (verb instanceof Remedy.Resume) {
-            return when(!node.host().cpu().isPaused(), node.name() + " is not paused");
-        }
-        if (verb instanceof ProcessVerb.Drain drain && !drain.shutdown() && node.isDrained()) {
-            return Optional.of(node.name() + " is drained already");
-        }
-        if (verb instanceof MachineFault.LoseCores && node.host().cpu().cores() == 1) {
-            return Optional.of(node.name() + " has one core, which stays");
-        }
-        if (verb instanceof ProcessVerb.UpgradeBinary upgrade) {
-            return withBinary(upgrade.version(), node);
-        }
-        if (verb instanceof ProcessVerb.Rollback rollback) {
-            return withBinary(rollback.version(), node);
-        }
-        if (verb instanceof ProcessVerb.AddNode) {
-            return when(node.isRunning(), node.name() + " runs already");
-        }
-        if (verb instanceof AdminVerb.Decommission leave) {
-            if (!leave.isOfWiped() && !node.location().isMember()) {
-                return Optional.of(node.name() + " is decommissioned already");
-            }
-            String wiped = node.wipedNodes().isEmpty()
-                    ? " has lost no node to a wipe"
-                    : " has lost no node to a wipe that is still a member";
-            return when(
-                    leaving(leave, node).isEmpty(),
-                    node.name() + (leave.isOfWiped() ? wiped : " has no node"));
-        }
-        // A node without a process can still lose its power, with what was not synced.
-        if (verb instanceof ProcessVerb.Wipe || verb instanceof ProcessVerb.PowerOff) {
-            boolean isOff = verb instanceof ProcessVerb.PowerOff && !node.host().isPowered();
-            return when(!clusters.nodes().contains(node), node.name() + " has no node")
-                    .or(() -> when(isOff, node.name() + " is switched off already"));
-        }
-        if (verb instanceof ProcessVerb.Kill && node.endedItself().isPresent()) {
-            return Optional.empty(); // it is kept down
-        }
-        return verb.facts().fault() ? withoutProcess(node, runs) : Optional.empty();
+        String wiped = node.wipedNodes().isEmpty()
+                ? " has lost no node to a wipe"
+                : " has lost no node to a wipe that is still a member";
+        return when(
+                leaving(leave, node).isEmpty(),
+                node.name() + (leave.isOfWiped() ? wiped : " has no node"));
     }
 
     /** One that drains may be about to get another binary. */
@@ -195,7 +200,7 @@ public final class StepEffects {
     public List<Miss> misses(Verb verb, List<List<String>> sides, Predicate<SimNode> runs) {
         List<List<String>> names = withoutClients(sides);
         List<String> reasons = new ArrayList<>();
-        weakness(verb).ifPresent(reasons::add);
+        verb.weakness().ifPresent(reasons::add);
         if (verb instanceof NetworkFault links && links.isOnAllLinks()) {
             return missesOfAllLinks(reasons, names.get(0), runs);
         }
@@ -349,27 +354,6 @@ public final class StepEffects {
                         .distinct())
                 .toList();
         return all.stream().distinct().count() == all.size();
-    }
-
-    /** Why a fault is none, whomever it befalls. */
-    private static Optional<String> weakness(Verb verb) {
-        if (verb instanceof NetworkFault.SlowNetwork slow) {
-            return when(
-                    slow.extra().isZero()
-                            && slow.lossFraction() == 0
-                            && slow.bytesPerSecond() == 0
-                            && slow.noise().isNone(),
-                    "it has no 'extra', 'loss', 'bandwidth', 'reorder', 'duplicate' or 'corrupt'");
-        }
-        if (verb instanceof MachineFault.SlowCpu slow) {
-            return when(slow.factor() == 1, "its 'factor' is 1");
-        }
-        if (verb instanceof MachineFault.ClockJump jump) {
-            return when(jump.byNanos() == 0, "its 'by' is 0s");
-        }
-        return when(
-                verb instanceof MachineFault.ClockSkew skew && Math.abs(skew.driftPpm()) < 0.001,
-                "its 'drift' is below 0.001ppm");
     }
 
     /** Whether a side names a node itself, and not by a role or a group. */

@@ -3,9 +3,10 @@ package io.biplane.runner.swarm;
 import io.biplane.runner.api.VariantResult.AfterFaults;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.FaultBudget;
-import io.biplane.scenario.timeline.Remedy;
+import io.biplane.scenario.timeline.Remedies;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts;
+import io.biplane.scenario.timeline.VerbFacts.Cost;
 import io.biplane.testbed.result.FaultWindow;
 
 import java.util.Comparator;
@@ -128,11 +129,10 @@ public final class Disturbances {
 
     private boolean startsAgain(FaultWindow later, TimelineStep kill, String machine) {
         TimelineStep step = steps.get(later.step());
-        if (step != null && step.verb() instanceof Remedy.Heal heal) {
-            return heal.stepId().filter(kill::isCalled).isPresent();
-        }
+
         return step != null
-                && FaultBudget.takesNodesInTurn(step.verb())
-                && later.machines().contains(machine);
+                && (Remedies.names(step.verb(), kill)
+                        || step.verb().cost() == Cost.NODES_IN_TURN
+                                && later.machines().contains(machine));
     }
 }

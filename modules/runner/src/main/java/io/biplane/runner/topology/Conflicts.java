@@ -7,6 +7,7 @@ import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
+import io.biplane.scenario.timeline.Remedies;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.Target;
@@ -105,21 +106,14 @@ public final class Conflicts {
 
     /** A step that ends a process for a time starts the next, whatever was done to the last. */
     private static boolean mayBringBack(TimelineStep other, TimelineStep step) {
-        Effect effect = other.verb().effect();
         return other.forNanos().isPresent()
-                && (effect == Effect.ENDS || effect == Effect.DRAINS_AND_ENDS)
+                && other.verb().effect().stops()
                 && !step.verb().outlivesProcess()
-                && targets(other)
-                        .anyMatch(one -> targets(step).anyMatch(its -> mayBeSame(one, its)));
-    }
-
-    private static Stream<Target> targets(TimelineStep step) {
-        return step.verb().sides().stream().flatMap(List::stream);
-    }
-
-    private static boolean mayBeSame(Target one, Target other) {
-        return !(one instanceof Target.Named named && other instanceof Target.Named second)
-                || named.node().equals(second.node());
+                && other.verb()
+                        .targets()
+                        .anyMatch(one -> step.verb()
+                                .targets()
+                                .anyMatch(its -> Remedies.mayBeSame(one, its)));
     }
 
     /** Whether it does nothing to what comes later; of several nodes each waits for its turn. */
@@ -131,20 +125,20 @@ public final class Conflicts {
     }
 
     private static boolean mayEndOthers(TimelineStep step) {
-        Effect effect = step.verb().effect();
-        return step.verb() instanceof Remedy || effect == Effect.BOOTS || effect == Effect.REPLACES;
+        return step.verb() instanceof Remedy || step.verb().effect().starts();
     }
 
     private void note(TimelineStep step, TimelineStep earlier, List<Note> notes) {
         Verb verb = step.verb();
         // Damage needs no process, and a torn tail is there for the loss of power.
         boolean isDown = earlier.verb().endsAtOnce()
-                && !(verb instanceof MachineFault.DamageDisk
-                        || verb instanceof MachineFault.TornTail);
+                && !(verb instanceof MachineFault.OfDisk fault
+                        && !fault.symptom().changesAnswers());
         if (!isDown && !shareDisks(verb, earlier.verb())) {
             return;
         }
-        Set<String> taken = targets(earlier)
+        Set<String> taken = earlier.verb()
+                .targets()
                 .flatMap(this::nodes)
                 .collect(Collectors.toCollection(TreeSet::new));
         for (List<Target> side : verb.sides()) {
@@ -249,10 +243,6 @@ public final class Conflicts {
     }
 
     private static boolean isOfDisk(Verb verb) {
-        return verb instanceof MachineFault.SlowDisk
-                || verb instanceof MachineFault.DiskStall
-                || verb instanceof MachineFault.DiskFull
-                || verb instanceof MachineFault.SyncError
-                || verb instanceof MachineFault.LostSync;
+        return verb instanceof MachineFault.OfDisk fault && fault.symptom().changesAnswers();
     }
 }

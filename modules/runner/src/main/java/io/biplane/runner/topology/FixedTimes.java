@@ -54,7 +54,7 @@ final class FixedTimes {
     /** Other steps last for as long as their nodes take, or wait for a role. */
     private static Optional<Long> overAt(Scenario scenario, TimelineStep step) {
         Verb verb = step.verb();
-        if (verb.sides().stream().flatMap(List::stream).anyMatch(FixedTimes::mayBeWaitedFor)) {
+        if (verb.targets().anyMatch(FixedTimes::mayBeWaitedFor)) {
             return Optional.empty();
         }
         if (step.forNanos().isEmpty()) {

@@ -54,14 +54,12 @@ record NamedLinks(List<String> all, Function<Target, Stream<String>> nodes) {
         return fault instanceof NetworkFault.Isolate
                 || fault instanceof NetworkFault.Partition partition
                         && partition.clientsSide().isPresent()
-                || fault.sides().stream()
-                        .flatMap(List::stream)
-                        .anyMatch(Target.Clients.class::isInstance);
+                || fault.targets().anyMatch(Target.Clients.class::isInstance);
     }
 
     /** Between nodes; empty when a run decides which they are. */
     private Optional<BiPredicate<String, String>> links(NetworkFault fault) {
-        List<String> taken = named(fault.sides().stream().flatMap(List::stream).toList());
+        List<String> taken = named(fault.targets().toList());
         List<List<String>> sides = new ArrayList<>();
         for (List<Target> side : fault.sides()) {
             if (isKnown(side)) {

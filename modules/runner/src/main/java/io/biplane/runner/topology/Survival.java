@@ -112,11 +112,10 @@ public final class Survival {
     /** Nodes of a cluster that certainly take no part while the step lasts. */
     private Set<NodeId> nodesLost(ClusterSpec spec, TimelineStep step) {
         Verb verb = step.verb();
-        boolean takesAway = verb.effect() == Effect.ENDS
-                || verb.effect() == Effect.DRAINS_AND_ENDS
+        boolean takesAway = verb.effect().stops()
                 || verb.effect() == Effect.PAUSES
                 || verb instanceof NetworkFault.Isolate
-                || verb instanceof MachineFault.DiskStall;
+                || MachineFault.Symptom.STALL.isOf(verb);
         Set<NodeId> lost = new TreeSet<>();
         if (takesAway) {
             verb.sides()

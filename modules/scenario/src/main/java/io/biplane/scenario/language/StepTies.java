@@ -4,10 +4,11 @@ import io.biplane.scenario.language.draw.StepIds;
 import io.biplane.scenario.language.grammar.Forks;
 import io.biplane.scenario.language.grammar.StepKeys;
 import io.biplane.scenario.language.grammar.VerbKeys;
+import io.biplane.scenario.language.grammar.VerbShape;
 import io.biplane.scenario.language.syntax.Tree;
-import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Remedy;
+import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts;
 
 import java.util.ArrayList;
@@ -39,32 +40,31 @@ record StepTies(List<Tree> steps) {
 
     /** The faults without a {@code for} that a step may be there to end. */
     List<Tree> endedBy(Tree remedy) {
-        String verb = StepIds.verb(remedy).orElse("");
-
-        List<Tree> open = steps.stream().filter(StepTies::stays).toList();
-        if (verb.equals(Remedy.Heal.FACTS.word())) {
-            return isHealOfAll(remedy)
-                    ? inForceBefore(remedy)
-                    : open.stream().filter(fault -> isNamedBy(remedy, fault)).toList();
+        if (isHealOfAll(remedy)) {
+            return inForceBefore(remedy);
         }
-        if (verb.equals(Remedy.Resume.FACTS.word())) {
-            return open.stream()
-                    .filter(fault -> has(fault, MachineFault.Pause.FACTS) && mayMeet(fault, remedy))
-                    .toList();
+        if (isRestart(remedy)) {
+            return downBefore(remedy);
         }
-        return isRestart(remedy) ? downBefore(remedy) : List.of();
+        return steps.stream()
+                .filter(fault -> stays(fault)
+                        && (isNamedBy(remedy, fault)
+                                || has(remedy, Remedy.Resume.class)
+                                        && is(fault, VerbFacts::endsWithResume)
+                                        && mayMeet(fault, remedy)))
+                .toList();
     }
 
     /** One that changes the binary is an administrator's work. */
     static boolean isRestart(Tree step) {
-        return step.at(ProcessVerb.Restart.FACTS.word())
-                .filter(restart -> restart.at(VerbKeys.OTHER_VERSION.name()).isEmpty())
+        return step.at(VerbFacts.of(ProcessVerb.Restart.class).word())
+                .filter(restart -> restart.at("version").isEmpty())
                 .isPresent();
     }
 
     /** Whether it is a {@code resume}, or a {@code heal} that names its fault. */
     static boolean endsOneFault(Tree step) {
-        return has(step, Remedy.Resume.FACTS) || has(step, Remedy.Heal.FACTS) && !isHealOfAll(step);
+        return is(step, verb -> verb.role() == VerbFacts.Role.REMEDY) && !isHealOfAll(step);
     }
 
     static String id(Tree step) {
@@ -72,13 +72,13 @@ record StepTies(List<Tree> steps) {
     }
 
     private static boolean isHealOfAll(Tree step) {
-        return step.at(Remedy.Heal.FACTS.word())
+        return step.at(VerbFacts.of(Remedy.Heal.class).word())
                 .filter(what -> words(what).isEmpty())
                 .isPresent();
     }
 
     static boolean isNamedBy(Tree step, Tree fault) {
-        return step.at(Remedy.Heal.FACTS.word())
+        return step.at(VerbFacts.of(Remedy.Heal.class).word())
                 .filter(what -> words(what).contains(id(fault)))
                 .isPresent();
     }
@@ -89,7 +89,7 @@ record StepTies(List<Tree> steps) {
         List<Tree> open = new ArrayList<>();
         for (Tree above : isRepeated ? steps : steps.subList(0, steps.indexOf(heal))) {
             open.removeIf(fault -> !isRepeated && (isHealOfAll(above) || isNamedBy(above, fault)));
-            if (stays(above) && !takesDown(above)) {
+            if (stays(above) && is(above, VerbFacts::endsWithHealOfAll)) {
                 open.add(above);
             }
         }
@@ -103,7 +103,7 @@ record StepTies(List<Tree> steps) {
             if (isRestart(above) && nodes(above).equals(nodes(restart))) {
                 down.clear();
             } else if (stays(above)
-                    && (takesDown(above) || hangs(above))
+                    && is(above, fault -> fault.endsWithStart() || fault.endsWithProcess())
                     && mayMeet(above, restart)) {
                 down.add(above);
             }
@@ -113,30 +113,16 @@ record StepTies(List<Tree> steps) {
 
     private static boolean stays(Tree step) {
         return step.at(StepKeys.FOR.name()).isEmpty()
-                && (takesDown(step) || facts(step).filter(VerbFacts::heals).isPresent());
+                && is(step, fault -> fault.endsWithStart() || fault.heals());
     }
 
-    private static boolean takesDown(Tree step) {
-        return has(step, ProcessVerb.Drain.FACTS)
-                || facts(step)
-                        .filter(facts -> facts.effect() == VerbFacts.Effect.ENDS)
-                        .isPresent();
+    private static boolean has(Tree step, Class<? extends Verb> verb) {
+        return is(step, VerbFacts.of(verb)::equals);
     }
 
-    private static boolean hangs(Tree step) {
-        return has(step, MachineFault.Pause.FACTS) || has(step, MachineFault.StallActor.FACTS);
-    }
-
-    private static boolean has(Tree step, VerbFacts verb) {
-        return step.at(verb.word()).isPresent();
-    }
-
-    static Optional<VerbFacts> facts(Tree step) {
-        String verb = StepIds.verb(step).orElse("");
-        return VerbKeys.VERBS.stream()
-                .filter(shape -> shape.word().equals(verb))
-                .map(shape -> shape.facts())
-                .findFirst();
+    /** Whether something holds of the verb of a step. */
+    static boolean is(Tree step, Predicate<VerbFacts> holds) {
+        return VerbKeys.of(step).map(VerbShape::facts).filter(holds).isPresent();
     }
 
     /** A role or a group may be any node. */
@@ -147,8 +133,7 @@ record StepTies(List<Tree> steps) {
     }
 
     private static List<String> nodes(Tree step) {
-        Tree what = step.at(StepIds.verb(step).orElseThrow()).orElseThrow();
-        return words(what.at(VerbKeys.NODE.name()).orElse(what));
+        return words(VerbKeys.of(step).flatMap(verb -> verb.firstIn(step)).orElseThrow());
     }
 
     private static List<String> words(Tree tree) {

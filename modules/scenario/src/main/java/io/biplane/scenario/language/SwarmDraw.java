@@ -134,7 +134,7 @@ final class SwarmDraw {
     }
 
     private static boolean isFault(Tree step) {
-        return StepTies.facts(step).filter(VerbFacts::fault).isPresent();
+        return StepTies.is(step, VerbFacts::fault);
     }
 
     /** Single steps above a mark are the way to it. */

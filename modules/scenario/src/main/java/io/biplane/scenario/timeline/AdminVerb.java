@@ -2,6 +2,10 @@ package io.biplane.scenario.timeline;
 
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.redact.UriCredentials;
+import io.biplane.scenario.timeline.VerbFacts.Cost;
+import io.biplane.scenario.timeline.VerbFacts.Course;
+import io.biplane.scenario.timeline.VerbFacts.Role;
+import io.biplane.scenario.timeline.VerbFacts.Trait;
 import io.biplane.sql.parse.Secrets;
 
 import java.util.List;
@@ -10,21 +14,24 @@ import java.util.Optional;
 /** What an administrator does by SQL or by a call of the cluster. */
 public sealed interface AdminVerb extends Verb {
     /** {@code finalize}: {@code SET CLUSTER SETTING version} in one virtual cluster. */
-    record Finalize(String virtualCluster, ClusterVersion version, Optional<Refusal> refusal)
+    @Declared(
+            word = "finalize",
+            role = Role.OPERATION,
+            course = Course.STATEMENT,
+            cost = Cost.NONE,
+            doc = "Sets the active version of one virtual cluster (SET CLUSTER SETTING version).")
+    record Finalize(
+            @Key(
+                    name = "virtual_cluster",
+                    form = Form.VIRTUAL_CLUSTER,
+                    doc = "Virtual cluster whose version is set: system or an application's.")
+            String virtualCluster,
+
+            @Key(name = "version", form = Form.VERSION, doc = "Version it is finalized to.")
+            ClusterVersion version,
+
+            Optional<Refusal> refusal)
             implements AdminVerb {
-        public static final VerbFacts FACTS =
-                new VerbFacts("finalize", VerbFacts.Course.STATEMENT, false, VerbFacts.Effect.NONE);
-
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-
-        @Override
-        public List<List<Target>> sides() {
-            return List.of();
-        }
-
         @Override
         public String label(List<List<String>> names) {
             return name() + " " + virtualCluster + " " + version;
@@ -32,22 +39,29 @@ public sealed interface AdminVerb extends Verb {
     }
 
     /** {@code set_setting}: {@code SET CLUSTER SETTING} in one virtual cluster. */
+    @Declared(
+            word = "set_setting",
+            role = Role.OPERATION,
+            course = Course.STATEMENT,
+            cost = Cost.NONE,
+            doc = "Sets a cluster setting (SET CLUSTER SETTING). If the node dies first, the"
+                    + " statement is sent to another one.")
     record SetSetting(
-            String virtualCluster, String setting, String value, Optional<Refusal> refusal)
+            @Key(name = "setting", form = Form.SETTING, doc = "Name of the cluster setting.")
+            String setting,
+
+            @Key(name = "value", form = Form.TEXT, isDrawn = true, doc = "Its new value.")
+            String value,
+
+            @Key(
+                    name = "virtual_cluster",
+                    form = Form.VIRTUAL_CLUSTER,
+                    otherwise = "system",
+                    doc = "Virtual cluster to connect to: system or an application's.")
+            String virtualCluster,
+
+            Optional<Refusal> refusal)
             implements AdminVerb {
-        public static final VerbFacts FACTS = new VerbFacts(
-                "set_setting", VerbFacts.Course.STATEMENT, false, VerbFacts.Effect.NONE);
-
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-
-        @Override
-        public List<List<Target>> sides() {
-            return List.of();
-        }
-
         @Override
         public String label(List<List<String>> names) {
             return "set " + setting + " = "
@@ -61,27 +75,38 @@ public sealed interface AdminVerb extends Verb {
      *
      * @param rows exact rows the statement has to give, as text, in order; empty: any
      */
+    @Declared(
+            word = "sql",
+            role = Role.OPERATION,
+            course = Course.STATEMENT,
+            cost = Cost.NONE,
+            doc =
+                    "Runs statements in a separate administrator session, one by one, until one fails."
+                            + " 'rows' applies to the last. The session ends with the step, so a final SET of a"
+                            + " session variable, or a transaction left open, fails the run. If the node dies"
+                            + " first, nothing is retried, because it may have been executed.")
     record Sql(
-            String virtualCluster,
             String statement,
+
+            @Key(
+                    name = "virtual_cluster",
+                    form = Form.VIRTUAL_CLUSTER,
+                    otherwise = "system",
+                    doc = "Virtual cluster to connect to: system or an application's.")
+            String virtualCluster,
+
+            @Key(
+                    name = "rows",
+                    form = Form.ROWS,
+                    doc = "Expected rows, in order, formatted as psql shows them but with true and"
+                            + " false spelled out. NULL without quotes is SQL's NULL, and with quotes the"
+                            + " string. Other rows fail the run.")
             Optional<List<List<String>>> rows,
+
             Optional<Refusal> refusal)
             implements AdminVerb {
         /** Pictures have room for so much beside the verb. */
         private static final int LABELLED_LENGTH_MAX = 60;
-
-        public static final VerbFacts FACTS =
-                new VerbFacts("sql", VerbFacts.Course.STATEMENT, false, VerbFacts.Effect.NONE);
-
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-
-        @Override
-        public List<List<Target>> sides() {
-            return List.of();
-        }
 
         @Override
         public String label(List<List<String>> names) {
@@ -98,25 +123,42 @@ public sealed interface AdminVerb extends Verb {
      * @param isOfWiped whether those are meant that the machines had before their disks were wiped
      * @param checks whether it is refused if their replicas have nowhere to go
      */
+    @Declared(
+            word = "decommission",
+            role = Role.OPERATION,
+            course = Course.WORKS,
+            cost = Cost.NONE,
+            traits = {Trait.CHANGES_MEMBERS, Trait.MOVES_REPLICAS},
+            doc = "Removes a node permanently: its replicas move to other nodes, and then it is"
+                    + " drained and decommissioned.")
     record Decommission(
-            List<Target> nodes, boolean isOfWiped, Checks checks, Optional<Refusal> refusal)
+            List<Target> nodes,
+
+            @Key(
+                    name = "wiped",
+                    form = Form.BOOLEAN,
+                    otherwise = "false",
+                    doc =
+                            "Whether the step targets the nodes that the machine had before its disk was"
+                                    + " wiped, instead of the one that has joined from it since.")
+            boolean isOfWiped,
+
+            @Key(
+                    name = "checks",
+                    form = Form.CHECKS,
+                    otherwise = "enabled",
+                    doc =
+                            "enabled: the step is refused, which fails the run, if too few nodes would be"
+                                    + " left for a range. skip: it begins anyway and waits for more nodes. A run"
+                                    + " that omits steps checks only steps with expect_error.")
+            Checks checks,
+
+            Optional<Refusal> refusal)
             implements AdminVerb {
         /** As {@code --checks} of the modelled command. */
         public enum Checks {
             ENABLED,
             SKIP
-        }
-
-        public static final VerbFacts FACTS =
-                new VerbFacts("decommission", VerbFacts.Course.WORKS, false, VerbFacts.Effect.NONE);
-
-        public Decommission {
-            nodes = List.copyOf(nodes);
-        }
-
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
         }
 
         @Override
@@ -130,74 +172,96 @@ public sealed interface AdminVerb extends Verb {
         }
     }
 
-    /** {@code transfer_lease}: asks the leaseholder to hand its lease over. */
-    record TransferLease(RangeRef range, Target to) implements AdminVerb {
-        public static final VerbFacts FACTS = new VerbFacts(
-                "transfer_lease", VerbFacts.Course.REQUEST, false, VerbFacts.Effect.NONE);
+    /** A role of one range goes to another node. */
+    sealed interface HandOver extends AdminVerb {
+        RangeRef range();
+
+        Target to();
 
         @Override
-        public VerbFacts facts() {
-            return FACTS;
+        default List<List<Target>> sides() {
+            return List.of(List.of(to()));
         }
 
         @Override
-        public List<List<Target>> sides() {
-            return List.of(List.of(to));
-        }
-
-        @Override
-        public String label(List<List<String>> names) {
-            return name() + " " + range + " to " + names.get(0).get(0);
+        default String label(List<List<String>> names) {
+            return name() + " " + range() + " to " + names.get(0).get(0);
         }
     }
+
+    /** {@code transfer_lease}: asks the leaseholder to hand its lease over. */
+    @Declared(
+            word = "transfer_lease",
+            role = Role.OPERATION,
+            course = Course.REQUEST,
+            cost = Cost.NONE,
+            doc = "Asks a leaseholder to transfer its lease to another node, which must not be"
+                    + " lagging or draining.")
+    record TransferLease(
+            RangeRef range,
+
+            @Key(name = "to", form = Form.NODE, isDrawn = true, doc = "The node that receives it.")
+            Target to)
+            implements HandOver {}
 
     /**
      * {@code transfer_leadership}: asks the Raft leader to hand its leadership over; the lease
      * stays where it is.
      */
-    record TransferLeadership(RangeRef range, Target to) implements AdminVerb {
-        public static final VerbFacts FACTS = new VerbFacts(
-                "transfer_leadership", VerbFacts.Course.REQUEST, false, VerbFacts.Effect.NONE);
+    @Declared(
+            word = "transfer_leadership",
+            role = Role.OPERATION,
+            course = Course.REQUEST,
+            cost = Cost.NONE,
+            doc = "Asks a Raft leader to transfer leadership to another node; the lease stays."
+                    + " Leadership follows the lease, so a leader that holds the lease refuses.")
+    record TransferLeadership(
+            RangeRef range,
 
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-
-        @Override
-        public List<List<Target>> sides() {
-            return List.of(List.of(to));
-        }
-
-        @Override
-        public String label(List<List<String>> names) {
-            return name() + " " + range + " to " + names.get(0).get(0);
-        }
-    }
+            @Key(name = "to", form = Form.NODE, isDrawn = true, doc = "The node that receives it.")
+            Target to)
+            implements HandOver {}
 
     /**
      * {@code split}: {@code ALTER TABLE … SPLIT AT}.
      *
      * @param key a value of the table's first key column; empty for an integer chosen at random
      */
-    record Split(String virtualCluster, String table, Optional<String> key) implements AdminVerb {
-        public static final VerbFacts FACTS =
-                new VerbFacts("split", VerbFacts.Course.STATEMENT, false, VerbFacts.Effect.NONE);
+    @Declared(
+            word = "split",
+            role = Role.OPERATION,
+            course = Course.STATEMENT,
+            cost = Cost.NONE,
+            doc =
+                    "Splits a range of a table (ALTER TABLE … SPLIT AT). If a fault makes the statement fail, it is sent again.")
+    record Split(
+            @Key(
+                    name = "table",
+                    form = Form.TABLE,
+                    isDrawn = true,
+                    doc = "Table of a load, or one that SQL has created.")
+            RangeRef.OfTable target,
 
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-
-        @Override
-        public List<List<Target>> sides() {
-            return List.of();
-        }
-
+            @Key(
+                    name = "key",
+                    form = Form.TEXT,
+                    isDrawn = true,
+                    doc =
+                            "Value of the first key column at which the new range starts. Without it, a random integer among the load's keys.")
+            Optional<String> key)
+            implements AdminVerb {
         @Override
         public String label(List<List<String>> names) {
-            return name() + " " + virtualCluster + "." + table
+            return name() + " " + virtualCluster() + "." + table()
                     + key.map(value -> " at " + value).orElse("");
+        }
+
+        public String virtualCluster() {
+            return target.virtualCluster();
+        }
+
+        public String table() {
+            return target.table();
         }
     }
 
@@ -207,28 +271,65 @@ public sealed interface AdminVerb extends Verb {
      * @param ageNanos how far before the statement the backup's time lies
      * @param isJustBeforeWrite whether that time moves back to just before the newest write
      */
+    @Declared(
+            word = "backup",
+            role = Role.OPERATION,
+            course = Course.STATEMENT,
+            cost = Cost.NONE,
+            doc =
+                    "Backs a virtual cluster up (BACKUP INTO). The step is complete when its job has ended, on whichever node. Backups of one virtual cluster run one after another.")
     record Backup(
-            String virtualCluster,
+            @Key(
+                    name = "into",
+                    form = Form.TEXT,
+                    doc = "URI of the collection, such as s3://backups/main or nodelocal://1/main.")
             String collection,
+
+            @Key(
+                    name = "virtual_cluster",
+                    form = Form.VIRTUAL_CLUSTER,
+                    otherwise = "main",
+                    doc = "The virtual cluster to back up.")
+            String virtualCluster,
+
+            @Key(
+                    name = "incremental",
+                    form = Form.BOOLEAN,
+                    otherwise = "false",
+                    doc =
+                            "Whether only the changes since the collection's latest backup are written (INTO LATEST IN).")
             boolean isIncremental,
+
+            @Key(
+                    name = "revision_history",
+                    form = Form.BOOLEAN,
+                    otherwise = "false",
+                    doc = "Whether every version is written, instead of the newest one.")
             boolean hasRevisionHistory,
+
+            @Key(
+                    name = "age",
+                    form = Form.DURATION,
+                    isDrawn = true,
+                    otherwise = "0s",
+                    doc = "How far in the past the backup's time lies (AS OF SYSTEM TIME).")
             long ageNanos,
+
+            @Key(
+                    name = "just_before_write",
+                    form = Form.BOOLEAN,
+                    otherwise = "false",
+                    doc =
+                            "Whether the backup's time moves back to one nanosecond before the newest write to a table. That tests the border between two backups, which a write almost never hits by chance.")
             boolean isJustBeforeWrite,
+
+            @Key(
+                    name = "expect_error",
+                    form = Form.REFUSAL,
+                    doc =
+                            "The statement or its job must fail with this SQLSTATE, or with a message that contains this text; otherwise the run fails.")
             Optional<Refusal> refusal)
             implements AdminVerb {
-        public static final VerbFacts FACTS =
-                new VerbFacts("backup", VerbFacts.Course.STATEMENT, false, VerbFacts.Effect.NONE);
-
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-
-        @Override
-        public List<List<Target>> sides() {
-            return List.of();
-        }
-
         @Override
         public String label(List<List<String>> names) {
             return name() + " " + virtualCluster + (isIncremental ? " into latest in " : " into ")
@@ -239,32 +340,51 @@ public sealed interface AdminVerb extends Verb {
     /**
      * {@code restore}: {@code RESTORE FROM LATEST IN}, into an empty virtual cluster.
      *
-     * @param loads whose clients move there afterwards
+     * @param moved loads whose clients move there afterwards
      * @param dnsTtlNanos of the name that the clients connect to; empty if they move at once
      */
+    @Declared(
+            word = "restore",
+            role = Role.OPERATION,
+            course = Course.STATEMENT,
+            cost = Cost.NONE,
+            doc =
+                    "Restores the latest backup of a collection (RESTORE FROM LATEST IN). The step is complete when its job has ended, on whichever node.")
     record Restore(
-            String virtualCluster,
+            @Key(name = "from", form = Form.TEXT, doc = "URI of the collection.")
             String collection,
-            List<String> loads,
+
+            @Key(
+                    name = "virtual_cluster",
+                    form = Form.VIRTUAL_CLUSTER,
+                    otherwise = "main",
+                    doc = "The virtual cluster to restore into. It must have no tables.")
+            String virtualCluster,
+
+            @Key(
+                    name = "load",
+                    form = Form.LOADS,
+                    doc =
+                            "Loads whose clients move to the restored virtual cluster. The step then has the metrics <id>.rpo, <id>.rto and <id>.lost_writes.")
+            Optional<List<String>> moved,
+
             Optional<Long> dnsTtlNanos,
+
+            @Key(
+                    name = "expect_error",
+                    form = Form.REFUSAL,
+                    doc =
+                            "The statement or its job must fail with this SQLSTATE, or with a message that contains this text; otherwise the run fails.")
             Optional<Refusal> refusal)
             implements AdminVerb {
-        public static final VerbFacts FACTS =
-                new VerbFacts("restore", VerbFacts.Course.STATEMENT, false, VerbFacts.Effect.NONE);
-
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-
-        @Override
-        public List<List<Target>> sides() {
-            return List.of();
-        }
-
         @Override
         public String label(List<List<String>> names) {
             return name() + " " + virtualCluster + " from " + UriCredentials.redact(collection);
+        }
+
+        /** Those whose clients move, each once. */
+        public List<String> loads() {
+            return moved.orElse(List.of()).stream().distinct().toList();
         }
     }
 }

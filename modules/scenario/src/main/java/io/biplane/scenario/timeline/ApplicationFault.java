@@ -13,10 +13,6 @@ import java.util.List;
  */
 @NullMarked
 public record ApplicationFault(VerbFacts facts, boolean hasStruck, String detail) implements Verb {
-    @Override
-    public List<List<Target>> sides() {
-        return List.of();
-    }
 
     @Override
     public String label(List<List<String>> names) {

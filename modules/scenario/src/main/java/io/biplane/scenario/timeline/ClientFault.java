@@ -1,5 +1,9 @@
 package io.biplane.scenario.timeline;
 
+import io.biplane.scenario.timeline.VerbFacts.Cost;
+import io.biplane.scenario.timeline.VerbFacts.Course;
+import io.biplane.scenario.timeline.VerbFacts.Role;
+
 import java.util.List;
 
 /** Faults of clients: of all those of one load. */
@@ -8,34 +12,27 @@ public sealed interface ClientFault extends Verb {
     String load();
 
     @Override
-    default List<List<Target>> sides() {
-        return List.of();
-    }
-
-    @Override
     default String label(List<List<String>> names) {
         return name() + " " + load();
     }
 
     /** {@code pause_clients}: the clients stand still, whatever they have begun. */
-    record PauseClients(String load) implements ClientFault {
-        public static final VerbFacts FACTS =
-                new VerbFacts("pause_clients", VerbFacts.Course.LASTS, true, VerbFacts.Effect.NONE);
-
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-    }
+    @Declared(
+            word = "pause_clients",
+            role = Role.FAULT,
+            course = Course.LASTS,
+            cost = Cost.NONE,
+            doc =
+                    "Suspends the clients of a load in the middle of their operations; their answers wait.")
+    record PauseClients(String load) implements ClientFault {}
 
     /** {@code connection_storm}: the clients give up their connections, and all make new ones. */
-    record ConnectionStorm(String load) implements ClientFault {
-        public static final VerbFacts FACTS = new VerbFacts(
-                "connection_storm", VerbFacts.Course.MOMENT, true, VerbFacts.Effect.NONE);
-
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-    }
+    @Declared(
+            word = "connection_storm",
+            role = Role.FAULT,
+            course = Course.MOMENT,
+            cost = Cost.NONE,
+            doc = "All clients of a load close their connections at once and log in again, as"
+                    + " when their application restarts.")
+    record ConnectionStorm(String load) implements ClientFault {}
 }

@@ -53,21 +53,6 @@ public record FaultBudget(
         return isRecoverable || unavailableMax.isPresent() || !quiet.isEmpty();
     }
 
-    /** Whether no heal brings back what the verb takes: a disk, or a record on it. */
-    public static boolean isForGood(Verb verb) {
-        return verb instanceof ProcessVerb.Wipe
-                || verb instanceof MachineFault.DamageDisk
-                || verb instanceof MachineFault.LostSync;
-    }
-
-    /** Whether nothing passes between the verb's sides, one way at least, while it lasts. */
-    public static boolean cutsItsSides(Verb verb) {
-        return verb instanceof NetworkFault.Partition
-                || verb instanceof NetworkFault.OneWay
-                || verb instanceof NetworkFault.HoldPackets
-                || verb instanceof NetworkFault.SlowNetwork slow && slow.spoiledFraction() >= 1;
-    }
-
     /**
      * Whether a step does not take place if it is due in a quiet window: a firing of a repeated
      * fault, restart, split or hand-over.
@@ -76,30 +61,8 @@ public record FaultBudget(
         Verb verb = step.verb();
         return !step.id().equals(step.group())
                 && (verb.facts().fault()
-                        || takesNodesInTurn(verb)
+                        || verb.cost() == VerbFacts.Cost.NODES_IN_TURN
                         || verb instanceof AdminVerb.Split
-                        || verb instanceof AdminVerb.TransferLease
-                        || verb instanceof AdminVerb.TransferLeadership);
-    }
-
-    /** Whether the nodes of the verb's only side are away one after the other, each for a start. */
-    public static boolean takesNodesInTurn(Verb verb) {
-        return verb.effect() == VerbFacts.Effect.REPLACES
-                || verb instanceof ProcessVerb.Restart
-                || verb instanceof ProcessVerb.MoveNode;
-    }
-
-    /** Whether the nodes of the verb's only side serve nobody while it lasts. */
-    public static boolean takesItsNodes(Verb verb) {
-        return switch (verb.effect()) {
-            case ENDS, DRAINS, DRAINS_AND_ENDS, PAUSES -> true;
-            case RESUMES, BOOTS, REPLACES -> false;
-            case NONE ->
-                isForGood(verb)
-                        || verb instanceof NetworkFault.Isolate
-                        || verb instanceof MachineFault.DiskStall
-                        || verb instanceof MachineFault.DiskFull
-                        || verb instanceof MachineFault.SyncError;
-        };
+                        || verb instanceof AdminVerb.HandOver);
     }
 }

@@ -47,11 +47,6 @@ public record InstanceFault(Kind kind, String host, double amount, String detail
     }
 
     @Override
-    public List<List<Target>> sides() {
-        return List.of();
-    }
-
-    @Override
     public String label(List<List<String>> names) {
         return name() + " " + detail;
     }

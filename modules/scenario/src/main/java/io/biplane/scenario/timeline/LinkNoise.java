@@ -13,10 +13,48 @@ import io.biplane.base.random.Latency;
  * @param undetectedFraction share of the damaged ones that TCP's checksum misses
  */
 public record LinkNoise(
+        @Key(
+                name = "reorder",
+                form = Form.SHARE,
+                isDrawn = true,
+                otherwise = "0%",
+                doc =
+                        "Share of packets that are overtaken; later data of their connection waits for them.")
         double reorderFraction,
+
+        @Key(
+                name = "reorder_by",
+                form = Form.DELAY,
+                isDrawn = true,
+                otherwise = "10ms",
+                doc = "Delay of each overtaken packet.")
         Latency reorderBy,
+
+        @Key(
+                name = "duplicate",
+                form = Form.SHARE,
+                isDrawn = true,
+                otherwise = "0%",
+                doc =
+                        "Share of packets that arrive twice; a copy takes room on a narrow link, and is dropped.")
         double duplicateFraction,
+
+        @Key(
+                name = "corrupt",
+                form = Form.SHARE,
+                isDrawn = true,
+                otherwise = "0%",
+                doc = "Share of packets that are damaged, fail their checksum and are sent again.")
         double corruptFraction,
+
+        @Key(
+                name = "undetected",
+                form = Form.SHARE,
+                isDrawn = true,
+                otherwise = "0.0015%",
+                doc = "Share of the damaged packets that the checksum misses; a 16-bit checksum"
+                        + " misses one in 65,536. TLS detects them and closes the connection between"
+                        + " the two nodes.")
         double undetectedFraction) {
     /** Whether any segment is late. */
     public boolean reorders() {

@@ -1,5 +1,9 @@
 package io.biplane.scenario.timeline;
 
+import io.biplane.scenario.timeline.VerbFacts.Cost;
+import io.biplane.scenario.timeline.VerbFacts.Course;
+import io.biplane.scenario.timeline.VerbFacts.Role;
+
 import java.util.List;
 
 /**
@@ -7,20 +11,16 @@ import java.util.List;
  *
  * @param title the name
  */
-public record MarkVerb(String title) implements Verb {
-    public static final VerbFacts FACTS =
-            new VerbFacts("mark", VerbFacts.Course.MOMENT, false, VerbFacts.Effect.NONE);
-
-    @Override
-    public VerbFacts facts() {
-        return FACTS;
-    }
-
-    @Override
-    public List<List<Target>> sides() {
-        return List.of();
-    }
-
+@Declared(
+        word = "mark",
+        role = Role.OPERATION,
+        course = Course.MOMENT,
+        cost = Cost.NONE,
+        doc = "Names an instant and does nothing else. With the key 'from' all seeds share one run "
+                + "up to it.")
+public record MarkVerb(
+        @Key(name = "name", form = Form.NAME, doc = "Name of the instant.")
+        String title) implements Verb {
     @Override
     public String label(List<List<String>> names) {
         return name() + " " + title;

@@ -1,27 +1,18 @@
 package io.biplane.scenario.timeline;
 
-import org.jspecify.annotations.NullMarked;
+import io.biplane.scenario.timeline.VerbFacts.Cost;
+import io.biplane.scenario.timeline.VerbFacts.Course;
+import io.biplane.scenario.timeline.VerbFacts.Role;
 
-import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /** {@code object_store_outage}: every request to the object store fails, from all clusters. */
 @NullMarked
-public record ObjectStoreOutage() implements Verb {
-    public static final VerbFacts FACTS = new VerbFacts(
-            "object_store_outage", VerbFacts.Course.LASTS, true, VerbFacts.Effect.NONE);
-
-    @Override
-    public VerbFacts facts() {
-        return FACTS;
-    }
-
-    @Override
-    public List<List<Target>> sides() {
-        return List.of();
-    }
-
-    @Override
-    public String label(List<List<String>> names) {
-        return name();
-    }
-}
+@Declared(
+        word = "object_store_outage",
+        role = Role.FAULT,
+        course = Course.LASTS,
+        cost = Cost.NONE,
+        doc =
+                "Every request to the object store (s3://) fails. A write in flight may have happened nevertheless.")
+public record ObjectStoreOutage() implements Verb {}

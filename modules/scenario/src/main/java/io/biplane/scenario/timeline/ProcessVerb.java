@@ -1,6 +1,11 @@
 package io.biplane.scenario.timeline;
 
 import io.biplane.base.id.ClusterVersion;
+import io.biplane.scenario.timeline.VerbFacts.Cost;
+import io.biplane.scenario.timeline.VerbFacts.Course;
+import io.biplane.scenario.timeline.VerbFacts.Effect;
+import io.biplane.scenario.timeline.VerbFacts.Role;
+import io.biplane.scenario.timeline.VerbFacts.Trait;
 
 import java.util.List;
 import java.util.Optional;
@@ -15,28 +20,38 @@ public sealed interface ProcessVerb extends Verb {
         return List.of(nodes());
     }
 
-    @Override
-    default String label(List<List<String>> names) {
-        return labelled(names, ",");
-    }
-
     /**
      * {@code drain}: moves sessions, then leases, off the nodes; one after another when there are
      * several.
      */
-    record Drain(List<Target> nodes, long waitNanos, boolean shutdown) implements ProcessVerb {
-        public static final VerbFacts FACTS =
-                new VerbFacts("drain", VerbFacts.Course.WORKS, true, VerbFacts.Effect.DRAINS);
+    @Declared(
+            word = "drain",
+            role = Role.DRAIN,
+            course = Course.WORKS,
+            effect = Effect.DRAINS,
+            cost = Cost.NODES,
+            doc = "Moves sessions, then leases and Raft leadership, off a node, starting with"
+                    + " its virtual clusters. The node stays up. Several nodes are drained one"
+                    + " after another.")
+    record Drain(
+            List<Target> nodes,
 
-        public Drain {
-            nodes = List.copyOf(nodes);
-        }
+            @Key(
+                    name = "wait",
+                    form = Form.DURATION,
+                    otherwise = "10m",
+                    doc =
+                            "Time limit for the whole drain (--drain-wait); raised to the sum that the"
+                                    + " system's settings allow its phases.")
+            long waitNanos,
 
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-
+            @Key(
+                    name = "shutdown",
+                    form = Form.BOOLEAN,
+                    otherwise = "false",
+                    doc = "Whether the process ends after the drain (--shutdown).")
+            boolean shutdown)
+            implements ProcessVerb {
         @Override
         public VerbFacts.Effect effect() {
             return shutdown ? VerbFacts.Effect.DRAINS_AND_ENDS : VerbFacts.Effect.DRAINS;
@@ -47,20 +62,26 @@ public sealed interface ProcessVerb extends Verb {
      * {@code restart}: ends the process if it runs (as {@code kill} does) and boots it, with
      * another binary if given.
      */
-    record Restart(List<Target> nodes, Optional<ClusterVersion> version, Optional<Refusal> refusal)
+    @Declared(
+            word = "restart",
+            role = Role.OPERATION,
+            course = Course.WORKS,
+            effect = Effect.BOOTS,
+            cost = Cost.NODES_IN_TURN,
+            doc = "Kills the process if it still runs, and boots the node. Several running"
+                    + " nodes restart one after another; use kill with for to restart them"
+                    + " together.")
+    record Restart(
+            List<Target> nodes,
+
+            @Key(
+                    name = "version",
+                    form = Form.VERSION,
+                    doc = "Release of the binary to boot. Default: the one that the node had.")
+            Optional<ClusterVersion> version,
+
+            Optional<Refusal> refusal)
             implements ProcessVerb {
-        public static final VerbFacts FACTS =
-                new VerbFacts("restart", VerbFacts.Course.WORKS, false, VerbFacts.Effect.BOOTS);
-
-        public Restart {
-            nodes = List.copyOf(nodes);
-        }
-
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-
         @Override
         public String label(List<List<String>> names) {
             return labelled(names, ",")
@@ -69,19 +90,20 @@ public sealed interface ProcessVerb extends Verb {
     }
 
     /** {@code add_node}: the first process on spare machines; each joins the cluster. */
-    record AddNode(List<Target> nodes) implements ProcessVerb {
-        public static final VerbFacts FACTS =
-                new VerbFacts("add_node", VerbFacts.Course.WORKS, false, VerbFacts.Effect.BOOTS);
-
-        public AddNode {
-            nodes = List.copyOf(nodes);
-        }
-
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-    }
+    @Declared(
+            word = "add_node",
+            role = Role.OPERATION,
+            course = Course.WORKS,
+            effect = Effect.BOOTS,
+            cost = Cost.NONE,
+            traits = {Trait.CHANGES_MEMBERS, Trait.MOVES_REPLICAS},
+            doc = "Starts a node on a spare machine (spare_nodes), with the newest binary in"
+                    + " the cluster, and joins it to the cluster. Several nodes join one after"
+                    + " another.")
+    record AddNode(
+            @Key(name = "node", form = Form.SPARES, doc = "The target node or nodes.")
+            List<Target> nodes)
+            implements ProcessVerb {}
 
     /**
      * {@code move_node}: a node's machine is switched off, and the node starts from its disk on a
@@ -89,15 +111,25 @@ public sealed interface ProcessVerb extends Verb {
      *
      * @param to the spare machine
      */
-    record MoveNode(Target node, Target to) implements ProcessVerb {
-        public static final VerbFacts FACTS =
-                new VerbFacts("move_node", VerbFacts.Course.WORKS, false, VerbFacts.Effect.BOOTS);
+    @Declared(
+            word = "move_node",
+            role = Role.OPERATION,
+            course = Course.WORKS,
+            effect = Effect.BOOTS,
+            cost = Cost.NODES_IN_TURN,
+            traits = {Trait.CUTS_POWER, Trait.CHANGES_MEMBERS},
+            doc = "Powers a node's machine off and starts the node from its disk on another"
+                    + " machine, under a new address. Later steps use that machine's name.")
+    record MoveNode(
+            @Key(name = "node", form = Form.NODE, isDrawn = true, doc = "Node that moves.")
+            Target node,
 
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-
+            @Key(
+                    name = "to",
+                    form = Form.SPARE,
+                    doc = "Spare machine (spare_nodes) that gets its disk.")
+            Target to)
+            implements ProcessVerb {
         @Override
         public List<Target> nodes() {
             return List.of(node);
@@ -110,37 +142,30 @@ public sealed interface ProcessVerb extends Verb {
     }
 
     /** {@code stop}: SIGTERM; drains, then the process ends. */
-    record Stop(List<Target> nodes) implements ProcessVerb {
-        public static final VerbFacts FACTS =
-                new VerbFacts("stop", VerbFacts.Course.LASTS, true, VerbFacts.Effect.ENDS);
-
-        public Stop {
-            nodes = List.copyOf(nodes);
-        }
-
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-    }
+    @Declared(
+            word = "stop",
+            role = Role.DRAIN,
+            course = Course.LASTS,
+            effect = Effect.ENDS,
+            cost = Cost.NODES,
+            doc = "SIGTERM: the node drains, and then its process exits. Several nodes stop one"
+                    + " after another, and 'for' counts from the exit of the last.")
+    record Stop(List<Target> nodes) implements ProcessVerb {}
 
     /**
      * {@code upgrade_binary}: drains, stops, and boots with a newer binary; one node after another.
      */
+    @Declared(
+            word = "upgrade_binary",
+            role = Role.OPERATION,
+            course = Course.WORKS,
+            effect = Effect.REPLACES,
+            cost = Cost.NODES_IN_TURN,
+            doc =
+                    "Drains a node, stops it, and boots it with a newer binary; several nodes one after "
+                            + "another.")
     record UpgradeBinary(List<Target> nodes, ClusterVersion version, Optional<Refusal> refusal)
             implements ProcessVerb {
-        public static final VerbFacts FACTS = new VerbFacts(
-                "upgrade_binary", VerbFacts.Course.WORKS, false, VerbFacts.Effect.REPLACES);
-
-        public UpgradeBinary {
-            nodes = List.copyOf(nodes);
-        }
-
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-
         @Override
         public String label(List<List<String>> names) {
             return "upgrade " + String.join(",", names.get(0)) + " to " + version;
@@ -148,20 +173,17 @@ public sealed interface ProcessVerb extends Verb {
     }
 
     /** {@code rollback}: drains, stops, and boots with an older binary; one node after another. */
+    @Declared(
+            word = "rollback",
+            role = Role.OPERATION,
+            course = Course.WORKS,
+            effect = Effect.REPLACES,
+            cost = Cost.NODES_IN_TURN,
+            doc =
+                    "Drains a node, stops it, and boots it with an older binary; several nodes one after "
+                            + "another.")
     record Rollback(List<Target> nodes, ClusterVersion version, Optional<Refusal> refusal)
             implements ProcessVerb {
-        public static final VerbFacts FACTS =
-                new VerbFacts("rollback", VerbFacts.Course.WORKS, false, VerbFacts.Effect.REPLACES);
-
-        public Rollback {
-            nodes = List.copyOf(nodes);
-        }
-
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-
         @Override
         public String label(List<List<String>> names) {
             return "rollback " + String.join(",", names.get(0)) + " to " + version;
@@ -175,17 +197,56 @@ public sealed interface ProcessVerb extends Verb {
      * @param graceNanos from SIGTERM to SIGKILL
      * @param timeoutNanos the longest wait for one node, or for the replication
      */
+    @Declared(
+            word = "rollout",
+            role = Role.OPERATION,
+            course = Course.WORKS,
+            effect = Effect.REPLACES,
+            cost = Cost.NODES_IN_TURN,
+            doc =
+                    "Restarts or upgrades nodes as a Kubernetes StatefulSet does. Each node drains, is killed if that outlasts the grace period, starts again and must become ready.")
     record Rollout(
+            @Key(
+                    name = "node",
+                    form = Form.NODES,
+                    otherwise = "all_nodes",
+                    doc = "The nodes. They are replaced from the highest number down.")
             List<Target> nodes,
+
+            @Key(
+                    name = "version",
+                    form = Form.VERSION,
+                    isDrawn = true,
+                    doc = "Release of the new binary. Default: the one that each node has.")
             Optional<ClusterVersion> version,
+
+            @Key(
+                    name = "grace",
+                    form = Form.DURATION,
+                    isDrawn = true,
+                    otherwise = "5m",
+                    doc =
+                            "Time from SIGTERM to SIGKILL (terminationGracePeriodSeconds). Default: that of CockroachDB's operator; Kubernetes' own is 30s.")
             long graceNanos,
+
             Readiness readiness,
+
+            @Key(
+                    name = "wait_for_replication",
+                    form = Form.BOOLEAN,
+                    otherwise = "false",
+                    doc =
+                            "Whether the step waits until no range is under-replicated, before each node and after the last.")
             boolean waitsForReplication,
+
+            @Key(
+                    name = "timeout",
+                    form = Form.DURATION,
+                    otherwise = "10m",
+                    doc =
+                            "The longest wait for a node to become ready, or for the replication. After it the step fails.")
             long timeoutNanos)
             implements ProcessVerb {
-        public static final VerbFacts FACTS =
-                new VerbFacts("rollout", VerbFacts.Course.WORKS, false, VerbFacts.Effect.REPLACES);
-
         /**
          * When a restarted node counts as ready.
          *
@@ -193,16 +254,30 @@ public sealed interface ProcessVerb extends Verb {
          * @param periodNanos between two probes; positive
          * @param minReadyNanos for how long every probe must have passed
          */
-        public record Readiness(long delayNanos, long periodNanos, long minReadyNanos) {}
+        public record Readiness(
+                @Key(
+                        name = "probe_delay",
+                        form = Form.DURATION,
+                        otherwise = "10s",
+                        doc =
+                                "Time from the start of a process to its first readiness probe (initialDelaySeconds).")
+                long delayNanos,
 
-        public Rollout {
-            nodes = List.copyOf(nodes);
-        }
+                @Key(
+                        name = "probe_period",
+                        form = Form.DURATION,
+                        otherwise = "5s",
+                        doc = "Time between two readiness probes (periodSeconds); at least 1s.")
+                long periodNanos,
 
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
+                @Key(
+                        name = "min_ready",
+                        form = Form.DURATION,
+                        isDrawn = true,
+                        otherwise = "0s",
+                        doc =
+                                "How long a node must stay ready before the next one is terminated (minReadySeconds).")
+                long minReadyNanos) {}
 
         @Override
         public String label(List<List<String>> names) {
@@ -211,67 +286,51 @@ public sealed interface ProcessVerb extends Verb {
     }
 
     /** {@code kill}: SIGKILL; the process is gone, what it wrote stays in the page cache. */
-    record Kill(List<Target> nodes) implements ProcessVerb {
-        public static final VerbFacts FACTS =
-                new VerbFacts("kill", VerbFacts.Course.LEAVES, true, VerbFacts.Effect.ENDS);
-
-        public Kill {
-            nodes = List.copyOf(nodes);
-        }
-
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-    }
+    @Declared(
+            word = "kill",
+            role = Role.FAULT,
+            course = Course.LEAVES,
+            effect = Effect.ENDS,
+            cost = Cost.NODES,
+            doc = "SIGKILL: the process ends at once; its writes are kept.")
+    record Kill(List<Target> nodes) implements ProcessVerb {}
 
     /** {@code power_off}: the machine is gone, and with it everything not synced. */
-    record PowerOff(List<Target> nodes) implements ProcessVerb {
-        public static final VerbFacts FACTS =
-                new VerbFacts("power_off", VerbFacts.Course.LEAVES, true, VerbFacts.Effect.ENDS);
-
-        public PowerOff {
-            nodes = List.copyOf(nodes);
-        }
-
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-    }
+    @Declared(
+            word = "power_off",
+            role = Role.FAULT,
+            course = Course.LEAVES,
+            effect = Effect.ENDS,
+            cost = Cost.NODES,
+            traits = {Trait.TAKES_OVER, Trait.CUTS_POWER},
+            doc = "The machine loses power, and with it every unsynced write.")
+    record PowerOff(List<Target> nodes) implements ProcessVerb {}
 
     /** {@code wipe}: the process is gone, and so is all that its disk held. */
-    record Wipe(List<Target> nodes) implements ProcessVerb {
-        public static final VerbFacts FACTS =
-                new VerbFacts("wipe", VerbFacts.Course.LEAVES, true, VerbFacts.Effect.ENDS);
-
-        public Wipe {
-            nodes = List.copyOf(nodes);
-        }
-
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-    }
+    @Declared(
+            word = "wipe",
+            role = Role.FAULT,
+            course = Course.LEAVES,
+            effect = Effect.ENDS,
+            cost = Cost.NODES_FOR_GOOD,
+            traits = {Trait.TAKES_OVER, Trait.MOVES_REPLICAS},
+            doc = "The process ends and its disk is erased. A process that starts there later"
+                    + " joins as a new node.")
+    record Wipe(List<Target> nodes) implements ProcessVerb {}
 
     /**
      * {@code crash_sql_server}: the SQL server of one virtual cluster on these nodes fails; its
      * supervisor restarts it.
      */
+    @Declared(
+            word = "crash_sql_server",
+            role = Role.FAULT,
+            course = Course.MOMENT,
+            cost = Cost.NONE,
+            traits = Trait.NO_SHORTHAND,
+            doc =
+                    "Crashes the SQL server of one virtual cluster on a node; its supervisor restarts it.")
     record CrashSqlServer(List<Target> nodes, String virtualCluster) implements ProcessVerb {
-        public static final VerbFacts FACTS = new VerbFacts(
-                "crash_sql_server", VerbFacts.Course.MOMENT, true, VerbFacts.Effect.NONE);
-
-        public CrashSqlServer {
-            nodes = List.copyOf(nodes);
-        }
-
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-
         @Override
         public String label(List<List<String>> names) {
             return name() + " " + virtualCluster + " on " + String.join(",", names.get(0));
@@ -282,20 +341,16 @@ public sealed interface ProcessVerb extends Verb {
      * {@code abandon_transaction}: a client begins a transaction on these nodes, runs a statement
      * in it, and is never heard of again.
      */
+    @Declared(
+            word = "abandon_transaction",
+            role = Role.FAULT,
+            course = Course.REQUEST,
+            cost = Cost.NONE,
+            doc = "A client begins a transaction, runs one statement and then stays silent. Its"
+                    + " session ends with idle_in_transaction_session_timeout, or at a drain's time"
+                    + " limit.")
     record AbandonTransaction(List<Target> nodes, String virtualCluster, String statement)
             implements ProcessVerb {
-        public static final VerbFacts FACTS = new VerbFacts(
-                "abandon_transaction", VerbFacts.Course.REQUEST, true, VerbFacts.Effect.NONE);
-
-        public AbandonTransaction {
-            nodes = List.copyOf(nodes);
-        }
-
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-
         @Override
         public String label(List<List<String>> names) {
             return name() + " of " + virtualCluster + " on " + String.join(",", names.get(0));
@@ -308,20 +363,26 @@ public sealed interface ProcessVerb extends Verb {
      *
      * @param against whose keys are wanted, the system's perhaps
      */
-    record HostileClient(List<Target> nodes, String virtualCluster, String against)
+    @Declared(
+            word = "hostile_client",
+            role = Role.FAULT,
+            course = Course.REQUEST,
+            cost = Cost.NONE,
+            traits = Trait.NO_SHORTHAND,
+            doc = "A client on a node sends requests of every kind, as one virtual cluster, for"
+                    + " the keys of another. All must be refused; an answer ends the run.")
+    record HostileClient(
+            List<Target> nodes,
+            String virtualCluster,
+
+            @Key(
+                    name = "against",
+                    form = Form.NEIGHBOUR,
+                    otherwise = "system",
+                    doc =
+                            "The owner of the requested keys: another virtual cluster, or the system.")
+            String against)
             implements ProcessVerb {
-        public static final VerbFacts FACTS = new VerbFacts(
-                "hostile_client", VerbFacts.Course.REQUEST, true, VerbFacts.Effect.NONE);
-
-        public HostileClient {
-            nodes = List.copyOf(nodes);
-        }
-
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-
         @Override
         public String label(List<List<String>> names) {
             return name() + " of " + virtualCluster + " against " + against + " on "

@@ -1,5 +1,10 @@
 package io.biplane.scenario.timeline;
 
+import io.biplane.scenario.timeline.VerbFacts.Cost;
+import io.biplane.scenario.timeline.VerbFacts.Course;
+import io.biplane.scenario.timeline.VerbFacts.Effect;
+import io.biplane.scenario.timeline.VerbFacts.Role;
+
 import java.util.List;
 import java.util.Optional;
 
@@ -9,48 +14,35 @@ public sealed interface Remedy extends Verb {
      * {@code heal}: ends the fault of one step, or every lasting fault of network, disk, CPU and
      * clock when empty.
      */
-    record Heal(Optional<String> stepId) implements Remedy {
-        public static final VerbFacts FACTS =
-                new VerbFacts("heal", VerbFacts.Course.REQUEST, false, VerbFacts.Effect.NONE);
-
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-
-        @Override
-        public List<List<Target>> sides() {
-            return List.of();
-        }
-
-        @Override
-        public String label(List<List<String>> names) {
-            return name();
-        }
-    }
+    @Declared(
+            word = "heal",
+            role = Role.REMEDY,
+            course = Course.REQUEST,
+            cost = Cost.NONE,
+            doc = "Ends faults of network, disk, processor and clock, and pauses.")
+    record Heal(
+            @Key(
+                    name = "step",
+                    form = Form.STEP_ID,
+                    doc = "Id of the step whose fault ends. Nodes that it killed or stopped are"
+                            + " started. The heal is complete when they are up, or when a fault without"
+                            + " 'for' or another step prevents that. Without an id, all faults of the kinds"
+                            + " named above end, and killed nodes stay down.")
+            Optional<String> stepId)
+            implements Remedy {}
 
     /** {@code resume}: ends a pause. */
+    @Declared(
+            word = "resume",
+            role = Role.REMEDY,
+            course = Course.MOMENT,
+            effect = Effect.RESUMES,
+            cost = Cost.NONE,
+            doc = "Ends every pause of the nodes.")
     record Resume(List<Target> nodes) implements Remedy {
-        public static final VerbFacts FACTS =
-                new VerbFacts("resume", VerbFacts.Course.MOMENT, false, VerbFacts.Effect.RESUMES);
-
-        public Resume {
-            nodes = List.copyOf(nodes);
-        }
-
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-
         @Override
         public List<List<Target>> sides() {
             return List.of(nodes);
-        }
-
-        @Override
-        public String label(List<List<String>> names) {
-            return labelled(names, ",");
         }
     }
 }

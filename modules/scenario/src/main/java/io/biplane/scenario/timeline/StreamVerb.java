@@ -1,5 +1,9 @@
 package io.biplane.scenario.timeline;
 
+import io.biplane.scenario.timeline.VerbFacts.Cost;
+import io.biplane.scenario.timeline.VerbFacts.Course;
+import io.biplane.scenario.timeline.VerbFacts.Role;
+
 import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
@@ -10,11 +14,6 @@ import java.util.Optional;
 public sealed interface StreamVerb extends Verb {
     /** The stream's name. */
     String stream();
-
-    @Override
-    default List<List<Target>> sides() {
-        return List.of();
-    }
 
     @Override
     default String label(List<List<String>> names) {
@@ -28,21 +27,42 @@ public sealed interface StreamVerb extends Verb {
      * @param isPlanned whether the clients are held first, so that nothing is lost
      * @param dnsTtlNanos of the name that the clients connect to; empty if they move at once
      */
+    @Declared(
+            word = "failover",
+            role = Role.OPERATION,
+            course = Course.WORKS,
+            cost = Cost.NONE,
+            doc =
+                    "Completes a stream (COMPLETE REPLICATION), starts the standby's service, makes it the default target, and moves the source's clients to it. The source is not stopped.")
     record Failover(
             String stream,
+
+            @Key(
+                    name = "to",
+                    form = Form.FAILOVER_TIME,
+                    isDrawn = true,
+                    otherwise = "latest",
+                    doc =
+                            "The failover time: the replicated time, or a time of the run. For a time in the future, the failover waits until the standby has replicated it.")
             Optional<Long> toNanos,
+
+            @Key(
+                    name = "planned",
+                    form = Form.BOOLEAN,
+                    otherwise = "false",
+                    doc =
+                            "Whether the clients are held first, and the failover waits for their last write. It then loses nothing, but needs the source.")
             boolean isPlanned,
+
             Optional<Long> dnsTtlNanos,
+
+            @Key(
+                    name = "expect_error",
+                    form = Form.REFUSAL,
+                    doc =
+                            "One of the step's statements must fail with this SQLSTATE, or with a message that contains this text; otherwise the run fails.")
             Optional<Refusal> refusal)
             implements StreamVerb {
-        public static final VerbFacts FACTS =
-                new VerbFacts("failover", VerbFacts.Course.WORKS, false, VerbFacts.Effect.NONE);
-
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-
         @Override
         public String label(List<List<String>> names) {
             return name() + " " + stream + (isPlanned ? ", planned" : "")
@@ -53,35 +73,40 @@ public sealed interface StreamVerb extends Verb {
     /**
      * {@code failback}: {@code START REPLICATION} in the other direction, then a planned failover.
      */
-    record Failback(String stream, Optional<Refusal> refusal) implements StreamVerb {
-        public static final VerbFacts FACTS =
-                new VerbFacts("failback", VerbFacts.Course.WORKS, false, VerbFacts.Effect.NONE);
+    @Declared(
+            word = "failback",
+            role = Role.OPERATION,
+            course = Course.WORKS,
+            cost = Cost.NONE,
+            doc =
+                    "Reverses a failover: stops the old primary's service, replicates back to it (START REPLICATION), and makes a planned failover once it has caught up. No stream runs afterwards.")
+    record Failback(
+            String stream,
 
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-    }
+            @Key(
+                    name = "expect_error",
+                    form = Form.REFUSAL,
+                    doc =
+                            "One of the step's statements must fail with this SQLSTATE, or with a message that contains this text; otherwise the run fails.")
+            Optional<Refusal> refusal)
+            implements StreamVerb {}
 
     /** {@code pause_stream}: {@code PAUSE REPLICATION}. */
-    record Pause(String stream) implements StreamVerb {
-        public static final VerbFacts FACTS = new VerbFacts(
-                "pause_stream", VerbFacts.Course.STATEMENT, false, VerbFacts.Effect.NONE);
-
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-    }
+    @Declared(
+            word = "pause_stream",
+            role = Role.OPERATION,
+            course = Course.STATEMENT,
+            cost = Cost.NONE,
+            doc = "Pauses a stream (PAUSE REPLICATION).")
+    record Pause(String stream) implements StreamVerb {}
 
     /** {@code resume_stream}: {@code RESUME REPLICATION}. */
-    record Resume(String stream) implements StreamVerb {
-        public static final VerbFacts FACTS = new VerbFacts(
-                "resume_stream", VerbFacts.Course.STATEMENT, false, VerbFacts.Effect.NONE);
-
-        @Override
-        public VerbFacts facts() {
-            return FACTS;
-        }
-    }
+    @Declared(
+            word = "resume_stream",
+            role = Role.OPERATION,
+            course = Course.STATEMENT,
+            cost = Cost.NONE,
+            doc =
+                    "Resumes a stream that a step has paused, or that has paused itself after errors (RESUME REPLICATION).")
+    record Resume(String stream) implements StreamVerb {}
 }

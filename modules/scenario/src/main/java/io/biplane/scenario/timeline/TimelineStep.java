@@ -41,9 +41,11 @@ public record TimelineStep(
      * is, also that of a {@code stop} without {@code for}.
      */
     public boolean isOperation() {
-        return verb instanceof ProcessVerb.Drain
-                || verb instanceof ProcessVerb.Stop && forNanos.isEmpty()
-                || !verb.facts().fault() && !(verb instanceof Remedy);
+        return switch (verb.facts().role()) {
+            case OPERATION -> true;
+            case DRAIN -> forNanos.isEmpty();
+            case FAULT, REMEDY -> false;
+        };
     }
 
     /** Whether it has a beginning and an end, which a picture shows as a band. */
@@ -68,8 +70,7 @@ public record TimelineStep(
 
     /** Whether a node it acts on is drawn when it fires: {@code any_node}, {@code any_minority}. */
     public boolean drawsNode() {
-        return verb.sides().stream()
-                .flatMap(List::stream)
+        return verb.targets()
                 .anyMatch(target -> target instanceof Target.Group group
                         && (group.kind() == Target.GroupKind.ANY_NODE
                                 || group.kind() == Target.GroupKind.ANY_MINORITY));

@@ -2,10 +2,11 @@ package io.biplane.scenario.timeline;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * What a step does. One record a verb of the language; each owns its facts. Families say what their
- * verbs have in common.
+ * What a step does. One record a verb of the language; each is {@link Declared} with its facts and
+ * keys. Families say what their verbs have in common.
  *
  * <p>A verb is complete when its effect has come about: a drain when nothing remains, a restart
  * when the node serves, a statement when it is answered, a lasting fault when it is ended (by
@@ -24,10 +25,24 @@ public sealed interface Verb
                 Remedy,
                 MarkVerb {
     /** What holds of the verb whatever its keys say. */
-    VerbFacts facts();
+    default VerbFacts facts() {
+        return VerbFacts.of(getClass());
+    }
 
     /** The nodes it names, as written and in order: one list a side; none when it names no node. */
-    List<List<Target>> sides();
+    default List<List<Target>> sides() {
+        return List.of();
+    }
+
+    /** Those of all sides. */
+    default Stream<Target> targets() {
+        return sides().stream().flatMap(List::stream);
+    }
+
+    /** Whether one of its targets may come down to a machine. */
+    default boolean mayMean(String machine) {
+        return targets().anyMatch(target -> target.mayBe(machine));
+    }
 
     /**
      * What the step is called in rows, bands and tables: {@code drain n3}, {@code partition n1 |
@@ -35,7 +50,9 @@ public sealed interface Verb
      *
      * @param names of the nodes that {@link #sides} came down to, side by side
      */
-    String label(List<List<String>> names);
+    default String label(List<List<String>> names) {
+        return sides().isEmpty() ? name() : labelled(names, ",");
+    }
 
     /** The verb's word in the language. */
     default String name() {
@@ -49,7 +66,22 @@ public sealed interface Verb
 
     /** Whether the processes of its nodes are gone when it has fired; a stop drains them first. */
     default boolean endsAtOnce() {
-        return effect() == VerbFacts.Effect.ENDS && !(this instanceof ProcessVerb.Stop);
+        return effect() == VerbFacts.Effect.ENDS && facts().role() != VerbFacts.Role.DRAIN;
+    }
+
+    /** What it takes of the {@link FaultBudget}. */
+    default VerbFacts.Cost cost() {
+        return facts().cost();
+    }
+
+    /** Whether it is declared with a trait. */
+    default boolean has(VerbFacts.Trait trait) {
+        return facts().traits().contains(trait);
+    }
+
+    /** Why its keys make it no fault, whomever it befalls. */
+    default Optional<String> weakness() {
+        return Optional.empty();
     }
 
     /** Whether it is done to machines or links, where a process that starts later meets it. */
@@ -72,8 +104,6 @@ public sealed interface Verb
 
     /** Whether it changes which machines have nodes of a cluster. */
     default boolean changesMembers() {
-        return this instanceof ProcessVerb.AddNode
-                || this instanceof ProcessVerb.MoveNode
-                || this instanceof AdminVerb.Decommission;
+        return has(VerbFacts.Trait.CHANGES_MEMBERS);
     }
 }

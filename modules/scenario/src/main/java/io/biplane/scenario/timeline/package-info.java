@@ -9,16 +9,15 @@
  * {@link io.biplane.scenario.timeline.NetworkFault} and
  * {@link io.biplane.scenario.timeline.Remedy}.
  *
- * <p>A new verb touches four places, and tests fail while one is missing: its record here, with its
- * facts; its keys and text in {@code VerbKeys}; its entry in {@code VerbBinder}; and the class of
- * the test bed that carries out its family ({@code NodeVerbs}, {@code AdminVerbs},
- * {@code FaultVerbs}). A golden run shows it, the reference and the schema are written anew.
+ * <p>A verb is {@link io.biplane.scenario.timeline.Declared} on its record, with its keys and its
+ * traits. The grammar and the binder read that; the runner carries it out in a {@code switch}.
+ * {@link io.biplane.scenario.timeline.Remedies} says which step ends which.
  *
  * <p>Roles as targets ({@code leaseholder(main.kv)}) stay symbolic; the runner resolves them at the
  * moment the step fires.
  *
- * <p>Left out: how a verb is written (package {@code language}) and carried out (module
- * {@code testbed}).
+ * <p>Left out: how values are written (package {@code language}), and how a verb is carried out
+ * (module {@code runner}).
  *
  * <p>Invariants: collections keep the file's order; no field is null. No thread and no clock: plain
  * values. Times are virtual nanoseconds from scenario zero.

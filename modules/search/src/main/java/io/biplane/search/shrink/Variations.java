@@ -7,6 +7,7 @@ import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.timeline.MachineFault;
+import io.biplane.scenario.timeline.VerbFacts;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -71,7 +72,7 @@ final class Variations {
         for (String key : step.keys()) {
             idle = times.contains(key) ? idle : Overlay.without(idle, key);
         }
-        String slow = MachineFault.SlowCpu.FACTS.word();
+        String slow = VerbFacts.of(MachineFault.SlowCpu.class).word();
         return Overlay.set(idle, List.of(slow, "node"), Cuts.scalar("all_nodes"), any -> true)
                 .flatMap(all ->
                         Overlay.set(all, List.of(slow, "factor"), Cuts.scalar("1"), any -> true))

@@ -12,10 +12,12 @@ import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.FaultBudget.Quiet;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
+import io.biplane.scenario.timeline.Remedies;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
+import io.biplane.scenario.timeline.VerbFacts.Cost;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -96,7 +98,7 @@ final class BudgetBinder {
                 FaultBudget.isKeptOutOfQuiet(step) && !quietAt(step, budget).isEmpty());
         while (isShorter) {
             List<TimelineStep> before = List.copyOf(kept);
-            isShorter = kept.removeIf(step -> Omission.needs(step).stream()
+            isShorter = kept.removeIf(step -> Remedies.needs(step).stream()
                     .anyMatch(name -> before.stream().noneMatch(other -> other.isCalled(name))
                             && timeline.stream().anyMatch(other -> other.isCalled(name))));
         }
@@ -205,7 +207,7 @@ final class BudgetBinder {
     private void checkNodes(
             TimelineStep step, FaultBudget budget, ClusterSpec cluster, boolean isOneOfSeveral) {
         List<NodeSpec> founders = cluster.founders();
-        if (FaultBudget.cutsItsSides(step.verb())
+        if (step.verb().cost() == Cost.LINKS
                 && !((NetworkFault) step.verb()).isOnAllLinks()
                 && founders.size() < cluster.nodes().size()) {
             return; // what a majority is depends on who has joined
@@ -224,7 +226,7 @@ final class BudgetBinder {
                 : Math.min(founders.size(), cluster.storage().replicationFactor());
         int left = founders.size() - taken;
         if (budget.isRecoverable()
-                && FaultBudget.isForGood(step.verb())
+                && step.verb().cost() == Cost.NODES_FOR_GOOD
                 && taken > 0
                 && left < voters / 2 + 1) {
             report(
@@ -241,10 +243,10 @@ final class BudgetBinder {
         List<Integer> sizes = verb.sides().stream()
                 .map(side -> sizeAtLeast(side, nodes, prefix))
                 .toList();
-        if (FaultBudget.takesItsNodes(verb)) {
+        if (verb.cost().takesNodes()) {
             return sizes.get(0);
         }
-        if (!FaultBudget.cutsItsSides(verb)) {
+        if (verb.cost() != Cost.LINKS) {
             return 0;
         }
         int placed = sizes.stream().mapToInt(size -> size).sum();

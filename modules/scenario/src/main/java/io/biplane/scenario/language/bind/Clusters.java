@@ -113,9 +113,7 @@ record Clusters(List<ClusterNames> names, List<ClusterSpec> bound, ReadContext c
     /** Those to whose nodes a verb may come down. */
     List<ClusterNames> mayBeTouchedBy(Verb verb) {
         return names.stream()
-                .filter(cluster -> verb.sides().stream()
-                        .flatMap(List::stream)
-                        .anyMatch(target -> mayHave(cluster, target)))
+                .filter(cluster -> verb.targets().anyMatch(target -> mayHave(cluster, target)))
                 .toList();
     }
 

@@ -27,7 +27,7 @@ final class DefaultChecks {
             case WorkloadSpec.Records _ -> List.of(Kind.ROWS_CONSISTENT);
             case WorkloadSpec.Append _ -> List.of(Kind.SERIALIZABLE, Kind.LINEARIZABLE);
             // Only its author knows what the operations of any other workload mean.
-            default -> List.of();
+            case WorkloadSpec.Sql _, WorkloadSpec.Own _ -> List.of();
         };
         return kinds.stream()
                 .map(kind -> new Check(

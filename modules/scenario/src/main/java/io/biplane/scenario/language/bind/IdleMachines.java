@@ -6,12 +6,13 @@ import io.biplane.scenario.model.NodeSpec;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
-import io.biplane.scenario.timeline.Remedy;
+import io.biplane.scenario.timeline.Remedies;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts.Effect;
+import io.biplane.scenario.timeline.VerbFacts.Trait;
 
 import java.util.List;
 import java.util.Optional;
@@ -72,30 +73,19 @@ record IdleMachines(
 
     /** A loss of power or of the disk takes a node over, and starts it at its end. */
     private boolean mayComeBack(String machine, TimelineStep stop) {
-        Predicate<Verb> mayStart = verb -> verb.effect() == Effect.BOOTS
-                || verb.effect() == Effect.REPLACES
-                || takesOver(verb);
+        Predicate<Verb> mayStart = verb -> verb.effect().starts() || verb.has(Trait.TAKES_OVER);
         // So does a kill that meets its drain.
         Stream<TimelineStep> kills = Stream.concat(
                         steps.stream().filter(step -> !isBehind(step, stop)), beside.stream())
                 .filter(step -> step.verb() instanceof ProcessVerb.Kill
                         && step.forNanos().isPresent());
-        if (kills.anyMatch(kill -> mayMean(kill.verb(), machine))) {
+        if (kills.anyMatch(kill -> kill.verb().mayMean(machine))) {
             return true;
         }
         return Stream.concat(steps.stream(), beside.stream())
                 .map(TimelineStep::verb)
-                .anyMatch(verb -> verb instanceof Remedy.Heal heal
-                        ? heal.stepId().filter(stop::isCalled).isPresent()
-                        : mayStart.test(verb) && mayMean(verb, machine));
-    }
-
-    private static boolean mayMean(Verb verb, String machine) {
-        return verb.sides().get(0).stream().anyMatch(target -> target.mayBe(machine));
-    }
-
-    private static boolean takesOver(Verb verb) {
-        return verb instanceof ProcessVerb.PowerOff || verb instanceof ProcessVerb.Wipe;
+                .anyMatch(verb ->
+                        Remedies.names(verb, stop) || mayStart.test(verb) && verb.mayMean(machine));
     }
 
     private static boolean needsProcess(Verb verb) {
@@ -219,9 +209,8 @@ record IdleMachines(
         if (verb instanceof ProcessVerb.MoveNode move) {
             return move.to().toString().equals(machine);
         }
-        return (verb.effect() == Effect.BOOTS || verb.effect() == Effect.REPLACES)
-                && verb.sides().get(0).stream()
-                        .anyMatch(target -> target.toString().equals(machine));
+        return verb.effect().starts()
+                && verb.targets().anyMatch(target -> target.toString().equals(machine));
     }
 
     private void note(SourcePosition position, String message, String remedy) {

@@ -5,20 +5,20 @@ import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.ProcessVerb;
+import io.biplane.scenario.timeline.Remedies;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.VerbFacts;
 import io.biplane.scenario.timeline.VerbFacts.Effect;
+import io.biplane.scenario.timeline.VerbFacts.Trait;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Walks through the timed steps in order of time and follows each node that they name: a node that
@@ -109,19 +109,13 @@ final class NodeWalk {
                 || step.trigger() instanceof StepTrigger.At
                         && !step.isDrawn()
                         && !(step.verb() instanceof ProcessVerb.Rollout)
-                        && targets(step).stream().allMatch(Target.Named.class::isInstance);
+                        && step.verb().targets().allMatch(Target.Named.class::isInstance);
     }
 
     private boolean healsProcesses(TimelineStep step) {
-        return step.verb() instanceof Remedy.Heal heal
-                && steps.stream()
-                        .filter(other -> other.verb().effect() != Effect.NONE)
-                        .flatMap(other -> Stream.of(other.id(), other.group()))
-                        .anyMatch(name -> heal.stepId().equals(Optional.of(name)));
-    }
-
-    private static List<Target> targets(TimelineStep step) {
-        return step.verb().sides().stream().flatMap(List::stream).toList();
+        return steps.stream()
+                .anyMatch(other ->
+                        other.verb().effect() != Effect.NONE && Remedies.names(step.verb(), other));
     }
 
     private static List<Event> events(TimelineStep step) {
@@ -129,9 +123,11 @@ final class NodeWalk {
         if (effect == Effect.NONE || !(step.trigger() instanceof StepTrigger.At at)) {
             return List.of();
         }
-        VerbFacts end = effect == Effect.PAUSES ? Remedy.Resume.FACTS : ProcessVerb.Restart.FACTS;
+        VerbFacts end = effect == Effect.PAUSES
+                ? VerbFacts.of(Remedy.Resume.class)
+                : VerbFacts.of(ProcessVerb.Restart.class);
         List<Event> events = new ArrayList<>();
-        for (Target target : targets(step)) {
+        for (Target target : step.verb().targets().toList()) {
             String node = target.toString();
             events.add(new Event(at.atNanos(), node, step.verb().name(), effect, step));
             step.forNanos()
@@ -179,8 +175,7 @@ final class NodeWalk {
         boolean again = before.state() == State.DRAINED
                 && (event.effect() == Effect.DRAINS || event.effect() == Effect.DRAINS_AND_ENDS)
                 && !mayHaveEndedItself(event);
-        boolean needsProcess = !(event.step().verb() instanceof ProcessVerb.Wipe
-                || event.step().verb() instanceof ProcessVerb.PowerOff);
+        boolean needsProcess = !event.step().verb().has(Trait.TAKES_OVER);
         boolean isInterruption =
                 event.step().verb().endsAtOnce() || event.effect() == Effect.PAUSES;
         boolean isDown =
@@ -203,8 +198,7 @@ final class NodeWalk {
                         || step.verb() instanceof MachineFault.OfClock)
                 .filter(step -> !(step.trigger() instanceof StepTrigger.At at)
                         || at.atNanos() < event.atNanos())
-                .anyMatch(step ->
-                        targets(step).stream().anyMatch(target -> target.mayBe(event.node())));
+                .anyMatch(step -> step.verb().mayMean(event.node()));
     }
 
     private State resume(Event event, Status before) {

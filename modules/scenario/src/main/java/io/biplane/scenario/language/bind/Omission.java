@@ -11,8 +11,6 @@ import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.timeline.MarkVerb;
 import io.biplane.scenario.timeline.Remedies;
-import io.biplane.scenario.timeline.Remedy;
-import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 
 import java.util.ArrayList;
@@ -50,7 +48,7 @@ final class Omission {
                 && !verbs.get().contains(step.verb().name()));
         omitted.forEach(name -> kept.removeAll(TimelineStep.meant(name, timeline)));
         if (kept.size() < timeline.size()) {
-            while (kept.removeIf(step -> dependsOnOther(step, timeline, kept))) {
+            while (kept.removeIf(step -> Remedies.dependsOnOther(step, timeline, kept))) {
                 // What depended on a step that has just gone goes next.
             }
         }
@@ -72,62 +70,6 @@ final class Omission {
         } else {
             context.note(file.position(ScenarioKeys.FAULTS), text);
         }
-    }
-
-    /** Ids and groups of the steps that one waits for or heals. */
-    static List<String> needs(TimelineStep step) {
-        List<String> needed = new ArrayList<>();
-        if (step.trigger() instanceof StepTrigger.After after) {
-            needed.add(after.stepId());
-        }
-        if (step.verb() instanceof Remedy.Heal heal) {
-            heal.stepId().ifPresent(needed::add);
-        }
-        return needed;
-    }
-
-    private static boolean dependsOnOther(
-            TimelineStep step, List<TimelineStep> timeline, List<TimelineStep> kept) {
-        List<TimelineStep> ended = timeline.stream()
-                .filter(other -> Remedies.mayEnd(step, other, kept))
-                .filter(other -> !isResumeBefore(step, other, timeline))
-                .toList();
-        if (!ended.isEmpty() && ended.stream().noneMatch(kept::contains)) {
-            return true;
-        }
-        List<String> needed = needs(step);
-        return timeline.stream()
-                .filter(other -> needed.contains(other.id()) || needed.contains(other.group()))
-                .anyMatch(other -> !kept.contains(other));
-    }
-
-    /**
-     * Whether it stands written that a pause, by what it waits for, comes too late for it, and does
-     * not need it either.
-     */
-    private static boolean isResumeBefore(
-            TimelineStep step, TimelineStep pause, List<TimelineStep> timeline) {
-        if (!(step.verb() instanceof Remedy.Resume)
-                || !(step.trigger() instanceof StepTrigger.At resumed)) {
-            return false;
-        }
-        long waitedNanos = 0;
-        TimelineStep link = pause;
-        // Steps that wait for each other, or for none, are reported elsewhere.
-        for (int i = 0;
-                i < timeline.size() && link.trigger() instanceof StepTrigger.After after;
-                i++) {
-            if (step.isCalled(after.stepId())) {
-                return false;
-            }
-            waitedNanos += after.delayNanos();
-            link = timeline.stream()
-                    .filter(other -> other.isCalled(after.stepId()))
-                    .findFirst()
-                    .orElse(link);
-        }
-        return resumed.atNanos()
-                < waitedNanos + (link.trigger() instanceof StepTrigger.At at ? at.atNanos() : 0);
     }
 
     List<TimelineStep> timeline() {

@@ -11,7 +11,6 @@ import io.biplane.scenario.model.VirtualClusterSpec;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.AdminVerb;
-import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
@@ -276,7 +275,7 @@ final class SettingCheck {
                         || step.trigger() instanceof StepTrigger.At at
                                 && at.atNanos() <= growsAtNanos)
                 .map(TimelineStep::verb)
-                .filter(FaultBudget::takesItsNodes)
+                .filter(verb -> verb.cost().takesNodes())
                 .flatMap(verb -> verb.sides().get(0).stream())
                 .anyMatch(target ->
                         scenario.clusters().size() == 1 || target.mayBeIn(cluster.name()));

@@ -6,9 +6,9 @@ import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
-import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.MarkVerb;
 import io.biplane.scenario.timeline.NetworkFault;
+import io.biplane.scenario.timeline.Remedies;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.Target;
@@ -254,12 +254,10 @@ final class StepTimes {
         VerbFacts facts = step.verb().facts();
         // A process that ended is complete as such; only its own step brings it back, or a heal of
         // that.
-        boolean isRule = facts.takesFor() && facts.effect() != Effect.ENDS;
+        boolean isRule = facts.endsWithHealOfAll();
         boolean mayBeCutShort = isRule
                 ? steps.stream().anyMatch(other -> mayEnd(other, step))
-                : steps.stream()
-                        .anyMatch(other -> other.verb() instanceof Remedy.Heal heal
-                                && heal.stepId().filter(step::isCalled).isPresent());
+                : steps.stream().anyMatch(other -> Remedies.names(other.verb(), step));
         if (hasQuiet || mayBeCutShort) {
             return from;
         }
@@ -272,16 +270,15 @@ final class StepTimes {
     private static boolean mayEnd(TimelineStep step, TimelineStep rule) {
         Effect effect = step.verb().effect();
         return step.verb() instanceof Remedy
-                || rule.verb() instanceof MachineFault
-                        && !rule.verb().outlivesProcess()
+                || rule.verb().facts().endsWithProcess()
                         && END_PROCESSES.contains(effect)
                         && !areApart(step.verb(), rule.verb());
     }
 
     /** Whether both name their nodes outright, and none in common. */
     private static boolean areApart(Verb one, Verb other) {
-        List<Target> ones = one.sides().stream().flatMap(List::stream).toList();
-        List<Target> others = other.sides().stream().flatMap(List::stream).toList();
+        List<Target> ones = one.targets().toList();
+        List<Target> others = other.targets().toList();
         return !ones.isEmpty()
                 && !others.isEmpty()
                 && ones.stream()

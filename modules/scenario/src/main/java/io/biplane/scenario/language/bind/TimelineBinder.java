@@ -19,14 +19,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Binds the steps of the timeline. */
-final class TimelineBinder {
-    private final Known known;
-    private final VerbBinder verbs;
-
-    TimelineBinder(Known known) {
-        this.known = known;
-        this.verbs = new VerbBinder(known);
-    }
+record TimelineBinder(Known known) {
 
     /** The steps without problems, in file order. */
     List<TimelineStep> bind(List<Fields> steps) {
@@ -44,8 +37,8 @@ final class TimelineBinder {
     /** A mistake in one part of a step hides none of what its other parts refer to. */
     private void checkSoundParts(Fields step) {
         VerbKeys.VERBS.stream()
-                .filter(verb -> step.has(VerbKeys.key(verb)) && step.isSure(VerbKeys.key(verb)))
-                .forEach(verb -> verbs.bind(verb.word(), step.value(VerbKeys.key(verb))));
+                .filter(verb -> step.has(verb.inStep()) && step.isSure(verb.inStep()))
+                .forEach(verb -> new VerbBinder(known, verb, step.value(verb.inStep())).bind());
         step.optional(StepKeys.WHEN).ifPresent(this::condition);
         step.optional(StepKeys.AFTER)
                 .ifPresent(after -> known.checkId(after, "after", step.position(StepKeys.AFTER)));
@@ -53,10 +46,10 @@ final class TimelineBinder {
 
     private TimelineStep bindStep(Fields step) {
         VerbShape shape = VerbKeys.VERBS.stream()
-                .filter(verb -> step.has(VerbKeys.key(verb)))
+                .filter(verb -> step.has(verb.inStep()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("a step without a verb was bound"));
-        Verb verb = verbs.bind(shape.word(), step.value(VerbKeys.key(shape)));
+        Verb verb = new VerbBinder(known, shape, step.value(shape.inStep())).bind();
         checkCombination(step, verb);
         String id = step.value(StepKeys.ID);
         return new TimelineStep(

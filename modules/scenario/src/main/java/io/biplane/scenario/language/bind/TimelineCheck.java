@@ -15,6 +15,7 @@ import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Refusal;
+import io.biplane.scenario.timeline.Remedies;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.StreamVerb;
@@ -223,11 +224,9 @@ final class TimelineCheck {
 
     /** Whether a {@code heal} of a fixed time ends it; one without a step starts no node. */
     private boolean isHealed(TimelineStep fault) {
-        VerbFacts.Effect effect = fault.verb().effect();
-        boolean isRule = effect == VerbFacts.Effect.NONE || effect == VerbFacts.Effect.PAUSES;
+
         return steps.stream()
-                .anyMatch(step -> step.verb() instanceof Remedy.Heal heal
-                        && heal.stepId().map(fault::isCalled).orElse(isRule)
+                .anyMatch(step -> Remedies.heals(step.verb(), fault)
                         && step.trigger() instanceof StepTrigger.At at
                         && at.atNanos() > times.firesAt(fault)
                         && at.atNanos() < horizonNanos);
@@ -419,9 +418,7 @@ final class TimelineCheck {
         String prefix = cluster + ".";
         return verb instanceof AdminVerb.Finalize finalize
                 ? finalize.virtualCluster().startsWith(prefix)
-                : verb.sides().stream()
-                        .flatMap(List::stream)
-                        .anyMatch(target -> target.isIn(cluster));
+                : verb.targets().anyMatch(target -> target.isIn(cluster));
     }
 
     private static Optional<Mistake> mistakeOfVersion(

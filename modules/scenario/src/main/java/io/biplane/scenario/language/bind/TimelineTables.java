@@ -3,6 +3,7 @@ package io.biplane.scenario.language.bind;
 import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.timeline.AdminVerb;
+import io.biplane.scenario.timeline.VerbFacts;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -30,10 +31,10 @@ final class TimelineTables implements RangeCounts {
     TimelineTables(List<Tree> steps, List<String> sqlFiles, List<String> loadNames) {
         sqlFiles.forEach(this::read);
         this.loadNames = loadNames;
-        String sql = AdminVerb.Sql.FACTS.word();
+
         for (Tree step : steps) {
-            maySplit |= step.at(AdminVerb.Split.FACTS.word()).isPresent();
-            if (step.at(sql, VerbKeys.STATEMENT.name()).or(() -> step.at(sql)).orElse(step)
+            maySplit |= step.at(VerbFacts.of(AdminVerb.Split.class).word()).isPresent();
+            if (VerbKeys.of(AdminVerb.Sql.class).firstIn(step).orElse(step)
                     instanceof Tree.Scalar statement) {
                 read(statement.text());
             }

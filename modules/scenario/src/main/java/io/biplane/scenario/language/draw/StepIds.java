@@ -1,6 +1,7 @@
 package io.biplane.scenario.language.draw;
 
 import io.biplane.scenario.language.grammar.VerbKeys;
+import io.biplane.scenario.language.grammar.VerbShape;
 import io.biplane.scenario.language.syntax.Tree;
 
 import java.util.ArrayList;
@@ -42,12 +43,7 @@ public final class StepIds {
 
     /** The step's verb, if it has a known one. */
     public static Optional<String> verb(Tree step) {
-        return step instanceof Tree.Mapping mapping
-                ? mapping.entries().stream()
-                        .map(entry -> entry.key().text())
-                        .filter(VerbKeys.words()::contains)
-                        .findFirst()
-                : Optional.empty();
+        return VerbKeys.of(step).map(VerbShape::word);
     }
 
     /** The step's id as written. */

@@ -12,6 +12,7 @@ import io.biplane.scenario.language.types.Quantities;
 import io.biplane.scenario.model.Fork;
 import io.biplane.scenario.model.Lineage;
 import io.biplane.scenario.source.Problem;
+import io.biplane.scenario.timeline.MarkVerb;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -138,8 +139,8 @@ public final class Forks {
 
     /** The name of a step that is a mark. */
     public static Optional<String> markOf(Tree step) {
-        return step.at(VerbKeys.MARK.word())
-                .map(mark -> mark.at(VerbKeys.MARK_NAME.name()).orElse(mark))
+        return VerbKeys.of(MarkVerb.class)
+                .firstIn(step)
                 .flatMap(name -> Names.NAME_TYPE.read(name, new ReadContext(0)));
     }
 

@@ -73,7 +73,7 @@ public final class StepKeys {
     private static SectionShape step() {
         List<SchemaKey<?>> keys = new ArrayList<>(
                 List.of(ID, AT, EVERY, BETWEEN, WHEN, AFTER, WAIT, FOR, MAY_NOT_FINISH));
-        keys.addAll(VerbKeys.asKeys());
+        VerbKeys.VERBS.forEach(verb -> keys.add(verb.inStep()));
         return new SectionShape(
                         "step",
                         "A step: exactly one trigger and exactly one verb.",

@@ -7,20 +7,17 @@ import static io.biplane.scenario.language.schema.SchemaKey.required;
 import io.biplane.base.random.SimRandom;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.schema.Drawable;
-import io.biplane.scenario.language.schema.Fields;
 import io.biplane.scenario.language.schema.ScalarType;
 import io.biplane.scenario.language.schema.SchemaKey;
 import io.biplane.scenario.language.schema.SectionShape;
 import io.biplane.scenario.language.types.Names;
 import io.biplane.scenario.language.types.Quantities;
-import io.biplane.scenario.timeline.Refusal;
-import io.biplane.scenario.timeline.StreamVerb;
 
 import org.jspecify.annotations.NullMarked;
 
 import java.util.Optional;
 
-/** Keys of {@code streams.<name>}, and the verbs on streams. */
+/** Keys of {@code streams.<name>}, and the values of the verbs on streams. */
 @NullMarked
 public final class StreamKeys {
     public static final SchemaKey<String> FROM = required(
@@ -67,27 +64,16 @@ public final class StreamKeys {
     private static final String LATEST = "latest";
 
     /** A time of the run; empty for {@code latest}. */
-    private static final ScalarType<Optional<Long>> FAILOVER_TIME = ScalarType.text(
-            "failover-time",
-            "latest, or a time of the run such as 30s",
-            LATEST,
-            LATEST + "|" + Quantities.DURATION.pattern(),
-            (text, position) -> text.equals(LATEST)
-                    ? Optional.empty()
-                    : Optional.of(Quantities.DURATION.parser().parse(text, position)));
+    static final ScalarType<Optional<Long>> FAILOVER_TIME = ScalarType.<Optional<Long>>text(
+                    "failover-time",
+                    "latest, or a time of the run such as 30s",
+                    LATEST,
+                    LATEST + "|" + Quantities.DURATION.pattern(),
+                    (text, position) -> text.equals(LATEST)
+                            ? Optional.empty()
+                            : Optional.of(Quantities.DURATION.parser().parse(text, position)))
+            .drawnBy(StreamKeys::between);
 
-    public static final SchemaKey<String> NAME =
-            required("stream", Names.NAME_TYPE, "Name of the stream.");
-    public static final SchemaKey<Optional<Long>> TIME = defaulted(
-            "to",
-            new Drawable<>(FAILOVER_TIME.drawnBy(StreamKeys::between)),
-            LATEST,
-            "The failover time: the replicated time, or a time of the run. For a time in the future, the failover waits until the standby has replicated it.");
-    public static final SchemaKey<Boolean> PLANNED = defaulted(
-            "planned",
-            Names.BOOLEAN,
-            "false",
-            "Whether the clients are held first, and the failover waits for their last write. It then loses nothing, but needs the source.");
     public static final SchemaKey<Long> DNS_TTL = required(
             "dns_ttl",
             new Drawable<>(Quantities.DURATION),
@@ -96,34 +82,6 @@ public final class StreamKeys {
             "moving-clients",
             "Clients that find the new primary by its name. Each moves when the name has expired and its connection fails or times out.",
             DNS_TTL);
-    public static final SchemaKey<Fields> CLIENTS = optional(
-            "clients",
-            MOVING_CLIENTS,
-            "How the clients find the new primary. Default: the step closes their connections and moves them at once.");
-    public static final SchemaKey<Refusal> EXPECT_ERROR = optional(
-            "expect_error",
-            Names.REFUSAL,
-            "One of the step's statements must fail with this SQLSTATE, or with a message that contains this text; otherwise the run fails.");
-
-    public static final VerbShape FAILOVER = VerbShape.withShorthand(
-            StreamVerb.Failover.FACTS,
-            "Completes a stream (COMPLETE REPLICATION), starts the standby's service, makes it the default target, and moves the source's clients to it. The source is not stopped.",
-            NAME,
-            TIME,
-            PLANNED,
-            CLIENTS,
-            EXPECT_ERROR);
-    public static final VerbShape FAILBACK = VerbShape.withShorthand(
-            StreamVerb.Failback.FACTS,
-            "Reverses a failover: stops the old primary's service, replicates back to it (START REPLICATION), and makes a planned failover once it has caught up. No stream runs afterwards.",
-            NAME,
-            EXPECT_ERROR);
-    public static final VerbShape PAUSE = VerbShape.withShorthand(
-            StreamVerb.Pause.FACTS, "Pauses a stream (PAUSE REPLICATION).", NAME);
-    public static final VerbShape RESUME = VerbShape.withShorthand(
-            StreamVerb.Resume.FACTS,
-            "Resumes a stream that a step has paused, or that has paused itself after errors (RESUME REPLICATION).",
-            NAME);
 
     private StreamKeys() {}
 

@@ -1,6 +1,6 @@
 /**
  * Every key of the scenario language: name, form, unit, default, documentation. This is the only
- * place that says them.
+ * place that says them, but for the keys of verbs, which their records declare.
  *
  * <p>Entry type: {@link io.biplane.scenario.language.grammar.ScenarioKeys#SCENARIO}, the shape of a
  * whole file. The binder reads through these keys, the reference page, the JSON Schema and

@@ -81,6 +81,16 @@ public final class ReadContext {
         return report(new Problem(position, kind, message, Optional.of(remedy)));
     }
 
+    /** Reports what is well formed and cannot be meant. */
+    public <T> Optional<T> mistake(SourcePosition position, String message) {
+        return report(position, Problem.Kind.MEANING, message);
+    }
+
+    /** The same, with its remedy. */
+    public <T> Optional<T> mistake(SourcePosition position, String message, String remedy) {
+        return report(position, Problem.Kind.MEANING, message, remedy);
+    }
+
     /** Reports a problem. */
     public <T> Optional<T> report(Problem problem) {
         problems.add(problem);

@@ -2,58 +2,75 @@ package io.biplane.scenario.language.bind;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.grammar.VerbShape;
+import io.biplane.scenario.language.schema.Drawable;
+import io.biplane.scenario.language.schema.ListShape;
+import io.biplane.scenario.language.schema.ScalarType;
+import io.biplane.scenario.language.schema.SectionShape;
+import io.biplane.scenario.language.schema.Shape;
+import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.timeline.ApplicationFault;
 import io.biplane.scenario.timeline.InstanceFault;
-import io.biplane.scenario.timeline.Refusal;
 import io.biplane.scenario.timeline.Verb;
-import io.biplane.scenario.timeline.VerbFacts;
 
 import org.junit.jupiter.api.Test;
 
-import java.lang.reflect.RecordComponent;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A verb is known wherever it has to be: its record owns its facts, the grammar has its keys, the
- * binder makes it.
+ * A verb is known wherever it has to be: its record declares it, and its keys fit its components.
  */
 class VerbsTest {
     @Test
-    void when_aVerbIsPermitted_then_theGrammarWritesItWithItsFacts() throws Exception {
-        List<VerbFacts> facts = new ArrayList<>();
-        for (Class<?> verb : verbs()) {
-            facts.add(facts(verb));
-        }
-
-        assertThat(VerbKeys.VERBS.stream().map(VerbShape::facts))
-                .containsExactlyInAnyOrderElementsOf(facts);
+    void when_aVerbIsPermitted_then_theGrammarWritesIt() {
+        assertThat(VerbKeys.VERBS)
+                .<Class<?>>extracting(VerbShape::type)
+                .containsExactlyInAnyOrderElementsOf(verbs());
         assertThat(VerbKeys.words()).doesNotHaveDuplicates();
     }
 
     @Test
-    void when_aVerbIsWritten_then_itCanBeBound() {
-        assertThat(new VerbBinder(null).words())
-                .containsExactlyInAnyOrderElementsOf(VerbKeys.words());
+    void when_aVerbIsWrittenWithEveryKey_then_itsRecordTakesTheValues() {
+        for (VerbShape verb : VerbKeys.VERBS) {
+            String keys = verb.section().keys().stream()
+                    .map(key -> key.name() + ": " + example(key.shape()))
+                    .collect(Collectors.joining(", "));
+            String text =
+                    "scenario: verb\nclusters: { east: { nodes: 3 } }\ntimeline: [{ at: 1s, %s: { %s } }]"
+                            .formatted(verb.word(), keys);
+            try {
+                assertThat(ScenarioFile.parse("verb.yaml", text, Overrides.NONE)
+                                .scenarios(1)
+                                .getFirst()
+                                .timeline()
+                                .getFirst()
+                                .verb())
+                        .isInstanceOf(verb.type());
+            } catch (InvalidScenario refused) {
+                // Only the binder finds that an example's names lead nowhere.
+                assertThat(refused.problems())
+                        .as(text)
+                        .noneMatch(problem -> problem.kind() == Problem.Kind.SHAPE);
+            }
+        }
     }
 
-    @Test
-    void when_aVerbMayHaveToBeRefused_then_itsRecordKeepsWithWhat() throws Exception {
-        for (Class<?> verb : verbs()) {
-            VerbFacts facts = facts(verb);
-            boolean written = VerbKeys.VERBS.stream()
-                    .filter(shape -> shape.facts().equals(facts))
-                    .anyMatch(shape -> shape.section().keys().stream()
-                            .anyMatch(key -> key.name().equals(VerbKeys.EXPECT_ERROR.name())));
-            boolean kept = Arrays.stream(verb.getRecordComponents())
-                    .map(RecordComponent::getGenericType)
-                    .anyMatch(type -> type.getTypeName().contains(Refusal.class.getName()));
-            assertThat(kept).as(facts.word()).isEqualTo(written);
-        }
+    private static String example(Shape<?> shape) {
+        return switch (shape) {
+            case ScalarType<?> scalar -> scalar.example();
+            case Drawable<?> drawable -> example(drawable.type());
+            case ListShape<?> list ->
+                "[" + example(list.item()) + ", " + example(list.item()) + "]";
+            case SectionShape _ -> "{ dns_ttl: 1s }";
+            default -> "1";
+        };
     }
 
     @Test
@@ -61,10 +78,6 @@ class VerbsTest {
         assertThat(VerbKeys.VERBS)
                 .filteredOn(verb -> verb.facts().takesFor())
                 .allMatch(verb -> verb.facts().heals());
-    }
-
-    private static VerbFacts facts(Class<?> verb) throws ReflectiveOperationException {
-        return (VerbFacts) verb.getField("FACTS").get(null);
     }
 
     private static List<Class<?>> verbs() {
