@@ -62,6 +62,7 @@
     <!-- 2026.3 depends on artifacts that are not on Maven Central. -->
     <chronicle-map.version>2026.1</chronicle-map.version>
     <antlr.version>4.13.2</antlr.version>
+    <jte.version>3.2.5</jte.version>
     <picocli.version>4.7.7</picocli.version>
     <pgjdbc.version>42.7.15</pgjdbc.version>
     <prometheus.version>1.10.0</prometheus.version>
@@ -138,6 +139,7 @@
       </dependency>
       <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>${asm.version}</version></dependency>
       <dependency><groupId>org.antlr</groupId><artifactId>antlr4-runtime</artifactId><version>${antlr.version}</version></dependency>
+      <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId><version>${jte.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency>
         <groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${pgjdbc.version}</version>
@@ -227,6 +229,7 @@
         <plugin><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
         <plugin><groupId>org.antlr</groupId><artifactId>antlr4-maven-plugin</artifactId><version>${antlr.version}</version></plugin>
+        <plugin><groupId>gg.jte</groupId><artifactId>jte-maven-plugin</artifactId><version>${jte.version}</version></plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.12.0</version>
           <configuration>

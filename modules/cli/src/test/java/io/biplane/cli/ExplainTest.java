@@ -65,7 +65,7 @@ class ExplainTest {
         Session session = new Session();
         assertThat(session.run("explain", run, "--at", "2s")).as(session.err()).isEqualTo(0);
         assertThat(session.out())
-                .contains("At 2.000 s:", "pause n", "kv: no operation ended ok from")
+                .contains("At 2.000 s:", "pause n", "kv had no answer for")
                 .containsPattern("Why: .* it stood still from 1.0 s on; .*pause n\\d at 1.0 s\\.");
     }
 

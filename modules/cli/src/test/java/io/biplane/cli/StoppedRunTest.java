@@ -112,7 +112,8 @@ public class StoppedRunTest {
         ScenarioEngine engine = breakingAfter(4_000_000_000L, scenario -> true);
 
         assertThat(told(engine, 1, "run", file, "--seed=1", "--summary=full"))
-                .contains("kv had no answer from 1.0s to 4.0s", "the run has stopped at 4.000 s");
+                .contains(
+                        "kv had no answer for 3.0 s from 1.0 s", "the run has stopped at 4.000 s");
         assertThat(latest().resolve("report.html")).content().contains("an invariant was violated");
     }
 

@@ -1,11 +1,11 @@
 package io.biplane.cli.check;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.util.RawValue;
 
 import io.biplane.checker.history.Visible;
 import io.biplane.checker.verdict.VerdictJson;
 import io.biplane.report.console.Style;
+import io.biplane.report.export.JsonText;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.search.process.CliEnvironment;
 import io.biplane.search.process.CommandFailure;
@@ -118,7 +118,7 @@ public final class CheckLines {
         return all;
     }
 
-    private ExitCode told(Path source, List<Found> all) throws IOException {
+    private ExitCode told(Path source, List<Found> all) {
         ExitCode code = all.isEmpty()
                 ? ExitCode.INCONCLUSIVE
                 : ExitCode.worst(all.stream()
@@ -144,15 +144,12 @@ public final class CheckLines {
         // The path stands there already.
         String prefix = source + ": ";
         String words = message.startsWith(prefix) ? message.substring(prefix.length()) : message;
-        try {
-            if (isJson) {
-                json(source, code, words, List.of());
-            } else {
-                line(style.bad("!"), source, words + " (exit " + code.number() + ")");
-            }
-        } catch (IOException impossible) {
-            throw new IllegalStateException(impossible);
+        if (isJson) {
+            json(source, code, words, List.of());
+        } else {
+            line(style.bad("!"), source, words + " (exit " + code.number() + ")");
         }
+
         return code;
     }
 
@@ -164,25 +161,17 @@ public final class CheckLines {
     }
 
     /** Verdicts if there are any, else the reason in words. */
-    private void json(Path source, ExitCode code, String words, List<String> verdicts)
-            throws IOException {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator out = new JsonFactory().createGenerator(text)) {
-            out.writeStartObject();
-            out.writeStringField("file", Visible.line(source.toString()));
-            out.writeNumberField("exit", code.number());
-            List<String> told = verdicts.stream().filter(one -> !one.isEmpty()).toList();
-            if (told.isEmpty()) {
-                out.writeStringField("reason", Visible.line(words));
-            } else {
-                out.writeArrayFieldStart("verdicts");
-                for (String verdict : told) {
-                    out.writeRawValue(verdict);
-                }
-                out.writeEndArray();
-            }
-            out.writeEndObject();
-        }
-        environment.out().print(text + "\n");
+    private void json(Path source, ExitCode code, String words, List<String> verdicts) {
+        record Reason(String file, int exit, String reason) {}
+        record Verdicts(String file, int exit, List<RawValue> verdicts) {}
+        String file = Visible.line(source.toString());
+        List<RawValue> told = verdicts.stream()
+                .filter(one -> !one.isEmpty())
+                .map(RawValue::new)
+                .toList();
+        Record line = told.isEmpty()
+                ? new Reason(file, code.number(), Visible.line(words))
+                : new Verdicts(file, code.number(), told);
+        environment.out().print(JsonText.line(line));
     }
 }

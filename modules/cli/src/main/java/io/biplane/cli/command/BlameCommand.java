@@ -8,7 +8,6 @@ import io.biplane.cli.flags.OutputFormat;
 import io.biplane.cli.flags.Problems;
 import io.biplane.cli.flags.ScenarioFlags;
 import io.biplane.report.console.Style;
-import io.biplane.report.export.JsonText;
 import io.biplane.report.picture.BlamePicture;
 import io.biplane.runner.api.ShellWord;
 import io.biplane.scenario.language.InvalidScenario;
@@ -219,7 +218,7 @@ public final class BlameCommand implements Callable<Integer> {
 
     private void print(Blame blame, Optional<Path> picture) {
         if (format.isJson()) {
-            environment.out().print(JsonText.of(blame::write));
+            environment.out().print(blame.json());
             return;
         }
         Style style = consoleFlags.style(environment);

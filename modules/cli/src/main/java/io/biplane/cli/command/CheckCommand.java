@@ -1,8 +1,5 @@
 package io.biplane.cli.command;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-
 import io.biplane.checker.history.Visible;
 import io.biplane.checker.suite.Format;
 import io.biplane.checker.verdict.VerdictJson;
@@ -19,6 +16,7 @@ import io.biplane.cli.flags.ConsoleFlags;
 import io.biplane.cli.flags.HelpFlag;
 import io.biplane.cli.flags.Problems;
 import io.biplane.report.console.Style;
+import io.biplane.report.export.JsonText;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.search.process.CliEnvironment;
 import io.biplane.search.process.CommandFailure;
@@ -30,12 +28,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 import java.io.IOException;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 
 /**
@@ -199,22 +195,20 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     /** One line. */
-    private static String json(RunCheck.Findings of, RunCheck.Finding finding) throws IOException {
-        StringWriter line = new StringWriter();
-        try (JsonGenerator json = new JsonFactory().createGenerator(line)) {
-            json.writeStartObject();
-            json.writeArrayFieldStart("broken_beside");
-            for (String other : of.brokenBeside()) {
-                json.writeString(other);
-            }
-            json.writeEndArray();
-            json.writeStringField("check", finding.check());
-            json.writeStringField("detail", finding.detail());
-            json.writeStringField("outcome", finding.outcome().name().toLowerCase(Locale.ROOT));
-            json.writeStringField("variant", of.label());
-            json.writeEndObject();
-        }
-        return line.toString();
+    private static String json(RunCheck.Findings of, RunCheck.Finding finding) {
+        record Json(
+                List<String> brokenBeside,
+                String check,
+                String detail,
+                Outcome outcome,
+                String variant) {}
+        return JsonText.line(new Json(
+                        of.brokenBeside(),
+                        finding.check(),
+                        finding.detail(),
+                        finding.outcome(),
+                        of.label()))
+                .strip();
     }
 
     private void print(String line) {

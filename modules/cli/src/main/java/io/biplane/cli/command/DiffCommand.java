@@ -205,13 +205,9 @@ public final class DiffCommand implements Callable<Integer> {
 
     private void print(List<Parting> partings, List<TextDifference.Line> scenarios) {
         if (format.isJson()) {
-            environment.out().print(JsonText.of(json -> {
-                json.writeStartArray();
-                for (Parting parting : partings) {
-                    PartingJson.write(json, parting);
-                }
-                json.writeEndArray();
-            }));
+            environment
+                    .out()
+                    .print(JsonText.of(partings.stream().map(PartingJson::of).toList()));
             return;
         }
         List<String> lines = new ArrayList<>();

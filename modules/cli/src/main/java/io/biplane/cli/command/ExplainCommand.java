@@ -1,7 +1,5 @@
 package io.biplane.cli.command;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-
 import io.biplane.cli.explain.ExplanationJson;
 import io.biplane.cli.explain.HistoryLine;
 import io.biplane.cli.explain.PicturedRun;
@@ -116,13 +114,9 @@ final class ExplainCommand implements Callable<Integer> {
         }
         List<Told> all = run.tell(followed);
         if (format.isJson()) {
-            environment.out().print(JsonText.of(json -> {
-                json.writeStartArray();
-                for (Told told : all) {
-                    ExplanationJson.write(json, told);
-                }
-                json.writeEndArray();
-            }));
+            environment
+                    .out()
+                    .print(JsonText.of(all.stream().map(ExplanationJson::of).toList()));
             return;
         }
         Style style = consoleFlags.style(environment);
@@ -176,7 +170,10 @@ final class ExplainCommand implements Callable<Integer> {
                 .orElse(0);
         instant.ifPresent(nanos -> checkWithin(nanos, ended));
         if (format.isJson()) {
-            environment.out().print(JsonText.of(json -> write(json, result, instant)));
+            List<ExplanationJson> all = result.variants().stream()
+                    .map(variant -> ExplanationJson.of(variant, line, instant))
+                    .toList();
+            environment.out().print(JsonText.of(all));
         } else {
             result.variants().forEach(variant -> print(variant, instant));
         }
@@ -210,15 +207,6 @@ final class ExplainCommand implements Callable<Integer> {
                     endNanos / 1e9,
                     ShellWord.biplane("replay", folder, "--step", "--from", at.orElseThrow())));
         }
-    }
-
-    private void write(JsonGenerator json, RunResult result, OptionalLong instant)
-            throws IOException {
-        json.writeStartArray();
-        for (VariantResult variant : result.variants()) {
-            ExplanationJson.write(json, variant, line, instant);
-        }
-        json.writeEndArray();
     }
 
     private void print(VariantResult variant, OptionalLong instant) {

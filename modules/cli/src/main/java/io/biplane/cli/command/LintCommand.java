@@ -121,13 +121,7 @@ final class LintCommand implements Callable<Integer> {
                 all.add(LintJson.of(file, invalid));
             }
         }
-        environment.out().print(JsonText.of(json -> {
-            json.writeStartArray();
-            for (LintJson each : all) {
-                each.write(json);
-            }
-            json.writeEndArray();
-        }));
+        environment.out().print(JsonText.of(all));
         return all.stream().allMatch(LintJson::isSound) ? ExitCode.OK : ExitCode.BAD_SCENARIO;
     }
 

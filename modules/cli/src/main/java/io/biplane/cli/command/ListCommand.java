@@ -1,7 +1,5 @@
 package io.biplane.cli.command;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-
 import io.biplane.cli.check.ModelList;
 import io.biplane.cli.flags.HelpFlag;
 import io.biplane.cli.flags.OutputFormat;
@@ -15,7 +13,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +56,7 @@ final class ListCommand implements Callable<Integer> {
         }
         topics.keySet().removeIf(name -> topic.isPresent() && !topic.get().equals(name));
         if (format.isJson()) {
-            environment.out().print(JsonText.of(json -> write(topics, json)));
+            environment.out().print(JsonText.of(topics));
             return 0;
         }
         if (topic.isEmpty()) {
@@ -71,23 +68,6 @@ final class ListCommand implements Callable<Integer> {
         }
         print(topics.get(topic.get()), "");
         return 0;
-    }
-
-    /** A list of words and meanings for each topic. */
-    private static void write(Map<String, List<Listing.Row>> topics, JsonGenerator json)
-            throws IOException {
-        json.writeStartObject();
-        for (Map.Entry<String, List<Listing.Row>> each : topics.entrySet()) {
-            json.writeArrayFieldStart(each.getKey());
-            for (Listing.Row row : each.getValue()) {
-                json.writeStartObject();
-                json.writeStringField("meaning", row.meaning());
-                json.writeStringField("word", row.word());
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-        }
-        json.writeEndObject();
     }
 
     /** What histories can be checked against; {@code check --model list} says more. */

@@ -1,7 +1,5 @@
 package io.biplane.cli.command;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-
 import io.biplane.cli.flags.HelpFlag;
 import io.biplane.cli.flags.OutputFormat;
 import io.biplane.kvserver.truth.StackTruth;
@@ -19,9 +17,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /** {@code biplane truth}: published curves and closed forms, measured beside published. */
@@ -70,42 +68,34 @@ final class TruthCommand implements Callable<Integer> {
         tables.add(RegionTruth.table(seed));
         TruthReport report = Truth.run(options, tables, progress);
         progress.end();
-        environment
-                .out()
-                .print(
-                        format.isJson()
-                                ? JsonText.of(json -> write(report, json))
-                                : report.render());
+        environment.out().print(format.isJson() ? json(report) : report.render());
         return (report.passed() ? ExitCode.OK : ExitCode.BROKEN).number();
     }
 
     /** A trial that did not end has no measured value. */
-    private static void write(TruthReport report, JsonGenerator json) throws IOException {
-        json.writeStartObject();
-        json.writeArrayFieldStart("notes");
-        for (String note : report.notes()) {
-            json.writeString(note);
-        }
-        json.writeEndArray();
-        json.writeBooleanField("passed", report.passed());
-        json.writeArrayFieldStart("rows");
-        for (TruthReport.Row row : report.rows()) {
-            json.writeStartObject();
-            json.writeBooleanField("gate", row.isGate());
-            if (Double.isFinite(row.measured())) {
-                json.writeNumberField("measured", row.measured());
-            }
-            json.writeStringField("name", row.name());
-            json.writeBooleanField("ok", !row.isFailure());
-            if (Double.isFinite(row.published())) {
-                json.writeNumberField("published", row.published());
-            }
-            json.writeStringField("section", row.section());
-            json.writeNumberField("tolerance", row.tolerance());
-            json.writeStringField("unit", row.unit());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        json.writeEndObject();
+    private record Row(
+            boolean gate,
+            Optional<Double> measured,
+            String name,
+            boolean ok,
+            Optional<Double> published,
+            String section,
+            double tolerance,
+            String unit) {}
+
+    private static String json(TruthReport report) {
+        record Json(List<String> notes, boolean passed, List<Row> rows) {}
+        List<Row> rows = report.rows().stream()
+                .map(row -> new Row(
+                        row.isGate(),
+                        Optional.of(row.measured()).filter(Double::isFinite),
+                        row.name(),
+                        !row.isFailure(),
+                        Optional.of(row.published()).filter(Double::isFinite),
+                        row.section(),
+                        row.tolerance(),
+                        row.unit()))
+                .toList();
+        return JsonText.of(new Json(report.notes(), report.passed(), rows));
     }
 }

@@ -1,65 +1,50 @@
 package io.biplane.cli.explain;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-
 import io.biplane.runner.cone.SpaceTime;
 import io.biplane.runner.cone.SpaceTime.Arrow;
 import io.biplane.runner.cone.SpaceTime.Mark;
 
-import java.io.IOException;
-import java.util.Locale;
+import java.util.List;
+import java.util.Optional;
 
 /** A picture of space and time for programs. */
-final class ConeJson {
-    private ConeJson() {}
+record ConeJson(
+        List<String> lanes,
+        List<String> leftOut,
+        List<Mark> marks,
+        List<Message> messages,
+        String title) {
+    record Message(
+            int alike,
+            Optional<String> lostBy,
+            Optional<Long> arrivesAtNanos,
+            int cause,
+            String causeText,
+            String from,
+            int number,
+            long sentAtNanos,
+            String text,
+            String to) {}
 
-    static void write(JsonGenerator json, SpaceTime picture) throws IOException {
-        json.writeStartObject();
-        strings(json, "lanes", picture.lanes());
-        strings(json, "left_out", picture.leftOut());
-        json.writeArrayFieldStart("marks");
-        for (Mark mark : picture.marks()) {
-            json.writeStartObject();
-            json.writeNumberField("at_ns", mark.atNanos());
-            json.writeStringField("kind", mark.kind().name().toLowerCase(Locale.ROOT));
-            json.writeStringField("lane", mark.lane());
-            json.writeStringField("text", mark.text());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        json.writeArrayFieldStart("messages");
-        for (Arrow arrow : picture.arrows()) {
-            message(json, arrow);
-        }
-        json.writeEndArray();
-        json.writeStringField("title", picture.title());
-        json.writeEndObject();
+    static ConeJson of(SpaceTime picture) {
+        List<Message> messages =
+                picture.arrows().stream().map(ConeJson::message).toList();
+        return new ConeJson(
+                picture.lanes(), picture.leftOut(), picture.marks(), messages, picture.title());
     }
 
-    private static void strings(JsonGenerator json, String name, Iterable<String> texts)
-            throws IOException {
-        json.writeArrayFieldStart(name);
-        for (String text : texts) {
-            json.writeString(text);
-        }
-        json.writeEndArray();
-    }
-
-    private static void message(JsonGenerator json, Arrow arrow) throws IOException {
-        json.writeStartObject();
-        json.writeNumberField("alike", arrow.alike());
-        if (arrow.way().isLost()) {
-            json.writeStringField("lost_by", arrow.way().lostBy());
-        } else {
-            json.writeNumberField("arrives_at_ns", arrow.way().arrivesAtNanos());
-        }
-        json.writeNumberField("cause", arrow.cause().arrow());
-        json.writeStringField("cause_text", arrow.cause().words());
-        json.writeStringField("from", arrow.way().from());
-        json.writeNumberField("number", arrow.number());
-        json.writeNumberField("sent_at_ns", arrow.way().sentAtNanos());
-        json.writeStringField("text", arrow.text());
-        json.writeStringField("to", arrow.way().to());
-        json.writeEndObject();
+    private static Message message(Arrow arrow) {
+        var way = arrow.way();
+        return new Message(
+                arrow.alike(),
+                Optional.of(way.lostBy()).filter(_ -> way.isLost()),
+                Optional.of(way.arrivesAtNanos()).filter(_ -> !way.isLost()),
+                arrow.cause().arrow(),
+                arrow.cause().words(),
+                way.from(),
+                arrow.number(),
+                way.sentAtNanos(),
+                arrow.text(),
+                way.to());
     }
 }

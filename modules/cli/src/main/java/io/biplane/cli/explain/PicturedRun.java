@@ -2,6 +2,7 @@ package io.biplane.cli.explain;
 
 import io.biplane.kernel.trace.ReplayDiverged;
 import io.biplane.report.cone.ConePage;
+import io.biplane.report.outline.Account;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.api.RunRequest;
 import io.biplane.runner.api.RunResult;
@@ -28,7 +29,6 @@ import io.biplane.search.store.ReplayLine;
 import io.biplane.search.store.RunDirectory;
 import io.biplane.testbed.detail.Following;
 import io.biplane.testbed.files.WholeFile;
-import io.biplane.testbed.result.Outcome;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -188,15 +188,11 @@ public final class PicturedRun {
 
     /** What is broken, for a run of which no picture says it. */
     private static List<String> broken(VariantResult result) {
-        return Stream.concat(
-                        result.findings().checks().stream()
-                                .filter(check -> check.outcome() == Outcome.BROKEN)
-                                .map(check -> check.name() + ": " + check.detail()),
-                        result.findings().thresholds().stream()
-                                .filter(bound -> bound.outcome() == Outcome.BROKEN)
-                                .map(bound -> bound.threshold().text() + ": " + bound.measured()))
-                .map(text -> "failed, with no events to show: " + text)
-                .toList();
+        return new Account(result)
+                .failures().stream()
+                        .map(one -> "failed, with no events to show: " + one.name() + ": "
+                                + one.detail())
+                        .toList();
     }
 
     /**

@@ -1,13 +1,10 @@
 package io.biplane.cli.lint;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-
 import io.biplane.scenario.migration.Migration;
 import io.biplane.scenario.script.SqlStatement;
 import io.biplane.scenario.source.Note;
 import io.biplane.scenario.source.Problem;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -63,37 +60,23 @@ final class FileReport {
         findings.add(new Finding(problem, Optional.of(code)));
     }
 
-    void write(JsonGenerator json, boolean isApplied) throws IOException {
-        json.writeStartObject();
-        json.writeBooleanField("applied", isApplied && isChosen);
-        json.writeStringField("file", name);
-        json.writeStringField("layout", layout);
-        json.writeArrayFieldStart("notes");
-        for (Note note : notes) {
-            json.writeStartObject();
-            json.writeNumberField("column", note.position().column());
-            json.writeNumberField("line", note.position().line());
-            json.writeStringField("message", note.text());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        json.writeArrayFieldStart("problems");
-        for (Finding finding : findings) {
-            Problem problem = finding.problem();
-            json.writeStartObject();
-            if (finding.code().isPresent()) {
-                json.writeStringField("code", finding.code().get());
-            }
-            json.writeNumberField("column", problem.position().column());
-            json.writeNumberField("line", problem.position().line());
-            json.writeStringField("message", problem.message());
-            if (problem.remedy().isPresent()) {
-                json.writeStringField("remedy", problem.remedy().get());
-            }
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        json.writeNumberField("statements", statements.size());
-        json.writeEndObject();
+    record Json(
+            boolean applied,
+            String file,
+            String layout,
+            List<RemarkJson> notes,
+            List<RemarkJson> problems,
+            int statements) {}
+
+    Json json(boolean isApplied) {
+        return new Json(
+                isApplied && isChosen,
+                name,
+                layout,
+                notes.stream().map(RemarkJson::of).toList(),
+                findings.stream()
+                        .map(one -> RemarkJson.of(one.problem(), one.code(), Optional.empty()))
+                        .toList(),
+                statements.size());
     }
 }

@@ -122,13 +122,9 @@ public final class MigrationLint {
             }
         }
         if (isJson) {
-            environment.out().print(JsonText.of(json -> {
-                json.writeStartArray();
-                for (FileReport file : files.values()) {
-                    file.write(json, isApplied);
-                }
-                json.writeEndArray();
-            }));
+            List<FileReport.Json> all =
+                    files.values().stream().map(file -> file.json(isApplied)).toList();
+            environment.out().print(JsonText.of(all));
         } else {
             printProblems(console);
             environment.out().print(isApplied ? summary() : "no statement was applied\n");

@@ -1,17 +1,15 @@
 package io.biplane.report.console;
 
+import io.biplane.report.outline.Account;
 import io.biplane.report.outline.ClientFigures;
-import io.biplane.report.outline.Durations;
 import io.biplane.report.outline.Headline;
 import io.biplane.report.outline.LostQuorums;
 import io.biplane.report.outline.StepPhrase;
 import io.biplane.report.outline.StreamWords;
 import io.biplane.report.outline.Unmet;
-import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.StepOutcome;
 import io.biplane.runner.api.VariantResult;
-import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.result.ErrorTotal;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.OperationTotal;
@@ -132,7 +130,8 @@ public final class ShortSummary {
             for (OperationTotal total : variant.traffic().operations()) {
                 if (total.ok() + total.errors() > 0) {
                     rows.put(
-                            style.plain(total.load() + " " + total.operation() + with(variant)),
+                            style.plain(total.load() + " " + total.operation()
+                                    + new Account(variant).label(" with ", "")),
                             ClientFigures.of(variant, total));
                 }
             }
@@ -166,19 +165,11 @@ public final class ShortSummary {
         record Ranked(boolean isError, long size, String text) {}
         List<Ranked> all = new ArrayList<>();
         for (VariantResult variant : result.variants()) {
-            variant.details().explanations().outages().forEach(outage -> {
-                long nanos = outage.untilNanos() - outage.fromNanos();
-                all.add(new Ranked(
-                        false,
-                        nanos,
-                        outage.load() + with(variant) + " had no answer" + outage.place() + " for "
-                                + Durations.rounded(nanos) + " from "
-                                + Durations.seconds(outage.fromNanos())
-                                + (outage.chain().isEmpty()
-                                        ? ""
-                                        : ": " + Cause.words(outage.chain()))));
-            });
-            LostQuorums.of(variant)
+            Account account = new Account(variant);
+            account.outages()
+                    .forEach(outage -> all.add(new Ranked(
+                            false, outage.nanos(), prefix(variant) + account.explained(outage))));
+            LostQuorums.gravest(variant)
                     .forEach(text ->
                             all.add(new Ranked(true, Long.MAX_VALUE, prefix(variant) + text)));
             // Ranked as the longest outage: its many small ones would push it off the screen.
@@ -207,13 +198,13 @@ public final class ShortSummary {
                     .filter(step -> variant.findings().notes().stream()
                             .noneMatch(note -> note.startsWith("step " + step.step() + " ")))
                     .toList();
-            Summary.missedSteps(withoutNote)
+            Account.missedSteps(withoutNote)
                     .forEach((text, position) ->
                             notes.add(prefix(variant) + "step " + text + "  " + position));
             variant.findings().notes().forEach(note -> notes.add(prefix(variant) + note));
             variant.findings().remarks().forEach(note -> notes.add(prefix(variant) + note));
         }
-        notes.addAll(Summary.identicalVariants(result));
+        notes.addAll(Account.identicalVariants(result));
         return new Screen.Block(
                 "NOTES", List.of(), notes.stream().map(this::entry).toList(), 1);
     }
@@ -232,13 +223,9 @@ public final class ShortSummary {
         }
         List<List<String>> entries = unmet.stream()
                 .map(one -> signed(
-                        one.outcome(),
-                        one.text()
-                                + one.check()
-                                        .flatMap(CheckResult::pointer)
-                                        .map(pointer -> "  " + pointer)
-                                        .orElse("")
-                                + "  " + one.position()))
+                        one.expectation().outcome(),
+                        one.text() + one.expectation().pointer() + "  "
+                                + one.expectation().position()))
                 .toList();
         return new Screen.Block("EXPECTATIONS   " + tally, List.of(), entries, 3);
     }
@@ -267,13 +254,7 @@ public final class ShortSummary {
         return hung;
     }
 
-    private static String with(VariantResult variant) {
-        String label = variant.variant().label();
-        return label.isEmpty() ? "" : " with " + label;
-    }
-
     private static String prefix(VariantResult variant) {
-        String label = variant.variant().label();
-        return label.isEmpty() ? "" : label + ": ";
+        return new Account(variant).label("", ": ");
     }
 }

@@ -1,12 +1,10 @@
 package io.biplane.report.console;
 
 import io.biplane.checker.history.Visible;
-import io.biplane.report.outline.LostQuorums;
+import io.biplane.report.outline.Account;
+import io.biplane.report.outline.Expectation;
 import io.biplane.report.outline.StreamWords;
-import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunResult;
-import io.biplane.runner.api.StepOutcome;
-import io.biplane.runner.api.ThresholdResult;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Outage;
@@ -24,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -80,31 +77,21 @@ public final class Summary {
                 errors(variant.errorsBesideBounds());
             }
             streams(variant);
-            checks(variant);
-            thresholds(variant);
+            List<Expectation> all = new Account(variant).expectations();
+            expectations(
+                    "CHECKS",
+                    all.stream().filter(one -> one.check().isPresent()).toList());
+            expectations(
+                    "THRESHOLDS",
+                    all.stream().filter(one -> one.check().isEmpty()).toList());
             steps(variant);
             notes(variant);
             buggified(variant);
         }
         if (result.variants().size() > 1) {
             sideBySide(result);
-            identicalVariants(result).forEach(text -> line("    " + style.plain(text)));
+            Account.identicalVariants(result).forEach(text -> line("    " + style.plain(text)));
         }
-    }
-
-    /** Else it reads as a finding that what is compared does not matter, though it never acted. */
-    static List<String> identicalVariants(RunResult result) {
-        List<String> notes = new ArrayList<>();
-        Map<String, String> first = new TreeMap<>();
-        for (VariantResult variant : result.variants()) {
-            String label = variant.variant().label();
-            String same = first.putIfAbsent(variant.trace().digest(), label);
-            if (same != null && result.stops().isEmpty()) {
-                notes.add(label + " ran exactly as " + same
-                        + " did, event by event: the compared value had no effect");
-            }
-        }
-        return notes;
     }
 
     /**
@@ -237,21 +224,15 @@ public final class Summary {
     }
 
     private void causes(VariantResult variant) {
-        List<Outage> outages = variant.details().explanations().outages();
+        Account account = new Account(variant);
+        List<Outage> outages = account.outages();
         if (variant.course().series().isEmpty() && outages.isEmpty()) {
             return;
         }
         block("CAUSES");
-        Worst<Outage> worst = Worst.of(
-                outages,
-                Comparator.comparingLong(outage -> outage.untilNanos() - outage.fromNanos()));
+        Worst<Outage> worst = Worst.of(outages, Comparator.comparingLong(Outage::nanos));
         for (Outage outage : worst.shown()) {
-            line(Rows.format(
-                    "    %s had no answer%s from %s to %s:",
-                    outage.load(),
-                    style.plain(outage.place()),
-                    Rows.time(outage.fromNanos()),
-                    Rows.time(outage.untilNanos())));
+            line("    " + style.plain(account.words(outage)) + ":");
             if (outage.chain().isEmpty()) {
                 line("      the cause is unknown");
             }
@@ -260,8 +241,7 @@ public final class Summary {
             }
         }
         worst.rest("outages", "results.json").ifPresent(this::line);
-        LostQuorums.of(variant).forEach(text -> line("    " + style.plain(text)));
-        LostQuorums.ofSystemData(variant).forEach(text -> line("    " + style.plain(text)));
+        account.lostQuorums().forEach(text -> line("    " + style.plain(text)));
         int width = variant.course().series().stream()
                 .mapToInt(series -> series.label().length())
                 .reduce(16, Math::max);
@@ -301,113 +281,37 @@ public final class Summary {
                 .orElse("");
     }
 
-    private void checks(VariantResult variant) {
-        if (variant.findings().checks().isEmpty()) {
-            return;
+    private void expectations(String title, List<Expectation> all) {
+        if (!all.isEmpty()) {
+            block(title);
         }
-        block("CHECKS");
-        int width = variant.findings().checks().stream()
-                .mapToInt(check -> check.name().length())
-                .max()
-                .orElse(0);
-        for (CheckResult check : variant.findings().checks()) {
-            StringBuilder text = new StringBuilder(
-                    Rows.format("%-" + width + "s   %s", check.name(), check.detail()));
-            if (check.outcome() == Outcome.BROKEN && check.atNanos().isPresent()) {
-                text.append(Rows.format(
-                        ", first at %.3fs", Rows.seconds(check.atNanos().getAsLong())));
-            }
-            check.pointer().ifPresent(pointer -> text.append("  ").append(pointer));
-            marked(
-                    check.outcome(),
-                    style.plain(text.toString()),
-                    check.position().toString());
+        int width = all.stream().mapToInt(one -> one.name().length()).max().orElse(0);
+        for (Expectation one : all) {
+            String at = one.outcome() == Outcome.BROKEN && one.atNanos().isPresent()
+                    ? Rows.format(
+                            one.check().isPresent() ? ", first at %.3fs" : " at %.1fs",
+                            Rows.seconds(one.atNanos().getAsLong()))
+                    : "";
+            String text = Rows.format(
+                    "%-" + width + "s   %s", one.name(), one.seen() + at + one.pointer());
+            String window = one.threshold()
+                    .map(bound -> style.dim(
+                            "   (" + Rows.window(bound.fromNanos(), bound.untilNanos()) + ")"))
+                    .orElse("");
+            line("    " + style.sign(one.outcome()) + " " + style.plain(text) + window
+                    + (one.outcome() == Outcome.HELD
+                            ? ""
+                            : "  " + style.dim(one.position().toString())));
         }
-    }
-
-    private void thresholds(VariantResult variant) {
-        if (variant.findings().thresholds().isEmpty()) {
-            return;
-        }
-        block("THRESHOLDS");
-        int width = variant.findings().thresholds().stream()
-                .mapToInt(result -> text(result).length())
-                .max()
-                .orElse(0);
-        for (ThresholdResult result : variant.findings().thresholds()) {
-            StringBuilder text = new StringBuilder(Rows.format(
-                    "%-" + width + "s   %s",
-                    text(result),
-                    result.threshold().metric().text() + " = " + result.measured()));
-            if (result.outcome() == Outcome.BROKEN && result.atNanos().isPresent()) {
-                text.append(
-                        Rows.format(" at %.1fs", Rows.seconds(result.atNanos().getAsLong())));
-            }
-            String window = "   (" + Rows.window(result.fromNanos(), result.untilNanos()) + ")";
-            marked(
-                    result.outcome(),
-                    style.plain(text.toString()) + style.dim(window),
-                    result.threshold().position().toString());
-        }
-    }
-
-    /**
-     * The threshold as written; with the step's id when its scope names a verb that several steps
-     * have.
-     */
-    private static String text(ThresholdResult result) {
-        String text = result.threshold().text();
-        boolean named = result.step().isEmpty() || text.contains(result.step());
-        return named ? text : text + " (" + result.step() + ")";
-    }
-
-    private void marked(Outcome outcome, String styled, String position) {
-        line("    " + style.sign(outcome) + " " + styled
-                + (outcome == Outcome.HELD ? "" : "  " + style.dim(position)));
     }
 
     private void steps(VariantResult variant) {
-        Map<String, String> missed = missedSteps(variant.findings().steps());
+        Map<String, String> missed = Account.missedSteps(variant.findings().steps());
         if (!missed.isEmpty()) {
             block("STEPS NOT AS WRITTEN");
             missed.forEach((text, position) ->
                     line("    " + style.plain(text) + "  " + style.dim(position)));
         }
-    }
-
-    /**
-     * Steps that did not happen as written, each with its position in the file; firings of one step
-     * that chance gave nothing to do are counted.
-     */
-    static Map<String, String> missedSteps(List<StepOutcome> steps) {
-        Map<String, String> positions = new LinkedHashMap<>();
-        List<StepOutcome> missed =
-                steps.stream().filter(step -> !step.isAsWritten()).toList();
-        missed.stream()
-                .filter(step -> !step.isDrawn())
-                .forEach(step ->
-                        positions.put(missed(step, step.step()), step.position().toString()));
-        Map<String, List<StepOutcome>> drawn = missed.stream()
-                .filter(StepOutcome::isDrawn)
-                .collect(Collectors.groupingBy(
-                        step -> step.group() + " " + step.ending().words(),
-                        LinkedHashMap::new,
-                        Collectors.toList()));
-        drawn.values().forEach(same -> {
-            StepOutcome first = same.get(0);
-            String who = same.size() == 1
-                    ? first.step()
-                    : first.group() + " " + same.size() + " times, first";
-            positions.put(missed(first, who), first.position().toString());
-        });
-        return positions;
-    }
-
-    private static String missed(StepOutcome step, String who) {
-        String when = step.atNanos().isPresent()
-                ? Rows.format(" at %.1fs", Rows.seconds(step.atNanos().getAsLong()))
-                : "";
-        return who + when + ": " + step.ending().words() + ", " + step.detail();
     }
 
     private void notes(VariantResult variant) {

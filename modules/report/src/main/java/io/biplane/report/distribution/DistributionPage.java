@@ -1,8 +1,7 @@
 package io.biplane.report.distribution;
 
-import io.biplane.report.page.PageStyle;
+import io.biplane.report.page.Html;
 import io.biplane.report.picture.DistributionPicture;
-import io.biplane.report.svg.Svg;
 
 import java.util.List;
 
@@ -31,18 +30,7 @@ public final class DistributionPage {
      */
     public static String render(
             String title, String reading, String table, List<Section> sections) {
-        StringBuilder html = new StringBuilder(65_536);
-        html.append(PageStyle.begin(Svg.escape(title), Svg.escape(title)));
-        html.append("<p>").append(Svg.escape(reading)).append("</p>\n");
-        for (Section section : sections) {
-            html.append("<h3>").append(Svg.escape(section.title()));
-            html.append("</h3>\n<div class=\"wide\">");
-            html.append(
-                    PageStyle.chart(DistributionPicture.draw(section.title(), section.curves())));
-            html.append("</div>\n");
-        }
-        html.append("<h2>The same in figures</h2>\n<pre style=\"white-space:pre-wrap\">");
-        html.append(Svg.escape(table)).append("</pre>\n");
-        return html.append("</main></body></html>\n").toString();
+        return Html.of((out, tags) ->
+                JteDistributionGenerated.render(out, tags, title, reading, table, sections));
     }
 }

@@ -1,50 +1,102 @@
 package io.biplane.report.export;
 
-import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.cfg.EnumFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 
 import java.io.IOException;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 
 /**
- * JSON that a person can read as well: an entry a line, two blanks a level, a line feed at the end.
+ * Writes records as JSON. Keys are the components in their order, in snake case, with {@code _ns}
+ * for {@code Nanos}. Empty optionals are left out, and constants are in lower case.
+ * {@link JsonForms} has the keys of the results' own records.
  */
 public final class JsonText {
+    private static final DefaultIndenter INDENTER = new DefaultIndenter("  ", "\n");
+
+    private static final ObjectWriter LINE = JsonForms.addTo(JsonMapper.builder())
+            .addModule(new Jdk8Module())
+            .propertyNamingStrategy(new Keys())
+            .defaultPropertyInclusion(JsonInclude.Value.construct(
+                    JsonInclude.Include.NON_ABSENT, JsonInclude.Include.ALWAYS))
+            .enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE)
+            .disable(
+                    MapperFeature.AUTO_DETECT_IS_GETTERS,
+                    MapperFeature.SORT_CREATOR_PROPERTIES_FIRST)
+            .build()
+            .writer();
+
+    private static final ObjectWriter PRETTY = LINE.with(
+            new DefaultPrettyPrinter().withObjectIndenter(INDENTER).withArrayIndenter(INDENTER));
+
     private JsonText() {}
+
+    private static final class Keys extends PropertyNamingStrategies.SnakeCaseStrategy {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public String translate(String component) {
+            return super.translate(component.replace("Nanos", "Ns"));
+        }
+    }
 
     /** Writes one value. */
     @FunctionalInterface
-    public interface Content {
+    public interface Content extends com.fasterxml.jackson.databind.JsonSerializable {
         void writeTo(JsonGenerator json) throws IOException;
+
+        @Override
+        default void serialize(
+                JsonGenerator json, com.fasterxml.jackson.databind.SerializerProvider provider)
+                throws IOException {
+            writeTo(json);
+        }
+
+        @Override
+        default void serializeWithType(
+                JsonGenerator json,
+                com.fasterxml.jackson.databind.SerializerProvider provider,
+                com.fasterxml.jackson.databind.jsontype.TypeSerializer type)
+                throws IOException {
+            writeTo(json);
+        }
     }
 
-    /** The text of one value. */
     public static String of(Content content) {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
-            DefaultIndenter indenter = new DefaultIndenter("  ", "\n");
-            DefaultPrettyPrinter printer = new DefaultPrettyPrinter();
-            printer.indentObjectsWith(indenter);
-            printer.indentArraysWith(indenter);
-            json.setPrettyPrinter(printer);
-            content.writeTo(json);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException("a text in memory cannot be written", impossible);
-        }
-        return text + "\n";
+        return text(PRETTY, content);
+    }
+
+    public static String line(Content content) {
+        return text(LINE, content);
+    }
+
+    /**
+     * JSON that a person can read as well: an entry a line, two blanks a level, a line feed at the
+     * end.
+     */
+    public static String of(Object value) {
+        return text(PRETTY, value);
     }
 
     /** The text of one value on one line, which ends with a line feed: for files of many values. */
-    public static String line(Content content) {
-        StringWriter text = new StringWriter();
-        try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
-            content.writeTo(json);
-        } catch (IOException impossible) {
+    public static String line(Object value) {
+        return text(LINE, value);
+    }
+
+    private static String text(ObjectWriter writer, Object value) {
+        try {
+            return writer.writeValueAsString(value) + "\n";
+        } catch (JsonProcessingException impossible) {
             throw new UncheckedIOException("a text in memory cannot be written", impossible);
         }
-        return text + "\n";
     }
 }

@@ -3,7 +3,6 @@ package io.biplane.report.outline;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.detail.Cause;
-import io.biplane.testbed.detail.Outage;
 import io.biplane.testbed.result.ErrorTotal;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Outcome;
@@ -45,8 +44,8 @@ final class Culprit {
     }
 
     private Optional<FaultWindow> ofOutage() {
-        return variant.details().explanations().outages().stream()
-                .max(Comparator.comparingLong((Outage one) -> one.untilNanos() - one.fromNanos()))
+        return new Account(variant)
+                .longestOutage()
                 .flatMap(outage -> named(outage.chain()).or(() -> lastBy(outage.fromNanos())));
     }
 

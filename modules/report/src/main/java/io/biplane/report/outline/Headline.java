@@ -50,12 +50,12 @@ public final class Headline {
     /** Lost data comes first, because clients need not have noticed it. */
     private String loss() {
         return Unmet.of(result).stream()
-                .flatMap(unmet -> unmet.check().stream()
+                .flatMap(unmet -> unmet.expectation().check().stream()
                         .filter(check -> check.name().equals(CheckResult.NO_LOST_RANGES))
                         .map(check -> check.detail()
                                 + (result.variants().size() == 1
                                         ? ""
-                                        : " with " + unmet.variant().variant().label())
+                                        : " with " + unmet.account().label())
                                 + ". "))
                 .findFirst()
                 .orElse("");

@@ -2,17 +2,20 @@ package io.biplane.report.outline;
 
 import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.detail.Outage;
+import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Lane;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Names the ranges that had no quorum at the end, or while clients had an outage. */
 @NullMarked
@@ -23,24 +26,73 @@ public final class LostQuorums {
 
     private static final String SYSTEM_SUFFIX = ".system";
 
+    private static final long SAMPLE_NANOS = 1_000_000_000L;
+
+    /** Our choice: a summary has room for so many, and the story has all. */
+    private static final int GRAVEST_MAX = 3;
+
     private LostQuorums() {}
 
-    /** Such as {@code no quorum at the end: main.kv/2, main.kv/5}, and the like of outages. */
-    public static List<String> of(VariantResult variant) {
-        List<String> atEnd = variant.course().withoutQuorum();
-        List<String> earlier = lost(variant).stream()
-                .map(Lane::subject)
-                .filter(range -> !atEnd.contains(range))
-                .sorted()
-                .toList();
-        return Stream.concat(listed("at the end", atEnd), listed("during an outage", earlier))
-                .toList();
+    /**
+     * Ranges that lost their quorum together; {@code untilNanos} is the largest long if for good.
+     */
+    private record Loss(long fromNanos, long untilNanos) {}
+
+    /**
+     * Such as {@code main.kv/2, main.kv/5 lost their quorum at 3.0 s and never recovered}. Those
+     * that never recovered come first, then the longest.
+     */
+    static List<Story.Line> of(VariantResult variant) {
+        List<Outage> outages = new Account(variant).outages();
+        Map<Loss, List<String>> losses = new TreeMap<>(
+                Comparator.comparingLong((Loss loss) -> loss.fromNanos - loss.untilNanos)
+                        .thenComparingLong(Loss::fromNanos));
+        for (Lane lane : variant.course().lanes()) {
+            for (Lane.Segment part :
+                    lane.kind() == Lane.Kind.QUORUM ? lane.segments() : List.<Lane.Segment>of()) {
+                boolean isFinal = part.equals(lane.segments().getLast())
+                        && variant.course().withoutQuorum().contains(lane.subject());
+                if (isFinal || overlaps(part, outages)) {
+                    Loss loss = new Loss(
+                            lostAt(variant, part), isFinal ? Long.MAX_VALUE : part.untilNanos());
+                    losses.computeIfAbsent(loss, _ -> new ArrayList<>()).add(lane.subject());
+                }
+            }
+        }
+        List<String> unseen = new ArrayList<>(variant.course().withoutQuorum());
+        losses.forEach((loss, ranges) ->
+                unseen.removeAll(loss.untilNanos == Long.MAX_VALUE ? ranges : List.of()));
+        List<Story.Line> lines = new ArrayList<>();
+        if (!unseen.isEmpty()) {
+            lines.add(new Story.Line(
+                    variant.trace().endedAtNanos(),
+                    Story.Voice.CLUSTER,
+                    Outage.listed(unseen) + " had no quorum at the end"));
+        }
+        losses.forEach((loss, ranges) -> lines.add(new Story.Line(
+                loss.fromNanos,
+                Story.Voice.CLUSTER,
+                Outage.listed(ranges.stream().sorted().toList())
+                        + (ranges.size() == 1 ? " lost its" : " lost their") + " quorum at "
+                        + Durations.seconds(loss.fromNanos)
+                        + (loss.untilNanos == Long.MAX_VALUE
+                                ? " and never recovered"
+                                : " and recovered by " + Durations.seconds(loss.untilNanos)))));
+        return lines;
     }
 
-    private static Stream<String> listed(String when, List<String> ranges) {
-        return ranges.isEmpty()
-                ? Stream.empty()
-                : Stream.of("no quorum " + when + ": " + Outage.listed(ranges));
+    /** The sentences of the first few. */
+    public static List<String> gravest(VariantResult variant) {
+        return of(variant).stream().limit(GRAVEST_MAX).map(Story.Line::text).toList();
+    }
+
+    /** Quorums are sampled once a second, so the last step within that second gives the instant. */
+    private static long lostAt(VariantResult variant, Lane.Segment part) {
+        return variant.changingSteps().stream()
+                .mapToLong(FaultWindow::fromNanos)
+                .filter(at -> at <= part.fromNanos() && at >= part.fromNanos() - SAMPLE_NANOS)
+                .max()
+                .orElse(part.fromNanos());
     }
 
     /**

@@ -1,68 +1,71 @@
 package io.biplane.report.page;
 
-import io.biplane.report.picture.TimeAxis;
+import gg.jte.html.HtmlInterceptor;
+import gg.jte.html.HtmlTemplateOutput;
+
 import io.biplane.report.svg.Svg;
+import io.biplane.testbed.result.Outcome;
 
-import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
 
-/** Writes the elements of a page, text escaped. */
-final class Html {
-    private final StringBuilder text = new StringBuilder(262_144);
+import java.util.Locale;
+import java.util.function.BiConsumer;
 
-    /** Markup as it is. */
-    Html raw(String markup) {
-        text.append(markup);
-        return this;
+/**
+ * Runs the templates of {@code src/main/jte}, which the build compiles into the packages of their
+ * folders. Values are escaped as in the pictures, so control characters are spelled out too. That
+ * is safe in text and in double-quoted attributes; the pages have no script.
+ */
+@NullMarked
+public final class Html implements HtmlTemplateOutput {
+    private final StringBuilder text = new StringBuilder(16_384);
+
+    private Html() {}
+
+    /**
+     * The text of a template: {@code Html.of((out, tags) -> JteReportGenerated.render(out, tags,
+     * result))}.
+     */
+    public static String of(BiConsumer<HtmlTemplateOutput, HtmlInterceptor> template) {
+        Html html = new Html();
+        template.accept(html, null);
+        return html.text.toString().strip() + "\n";
     }
 
-    /** Words. */
-    Html words(String words) {
-        text.append(Svg.escape(words));
-        return this;
+    /** Sign of an outcome: ✓ held, ✗ broken, ? not decided. */
+    public static String sign(Outcome outcome) {
+        return switch (outcome) {
+            case HELD -> "✓";
+            case BROKEN -> "✗";
+            case UNKNOWN -> "?";
+        };
     }
 
-    /** An element with words in it; attributes begin with a blank, or are empty. */
-    Html element(String name, String attributes, String words) {
-        text.append('<').append(name).append(attributes).append('>');
-        words(words);
-        text.append("</").append(name).append('>');
-        return this;
+    /** A constant as the style sheet's classes spell it. */
+    public static String css(Object constant) {
+        return constant.toString().toLowerCase(Locale.ROOT);
     }
 
-    /** A heading that the page's own links reach. */
-    Html heading(String id, String words) {
-        raw("<h2 id=\"").words(id).raw("\">").words(words);
-        return raw("</h2>\n");
-    }
-
-    /** A link to a file beside the page, or to a place in it. */
-    Html link(String address, String words) {
-        raw("<a href=\"").words(address).raw("\">").words(words);
-        return raw("</a>");
-    }
-
-    /** Whatever {@code content} writes, under a line that opens it. */
-    Html folded(String summary, Runnable content) {
-        raw("<details><summary>").words(summary).raw("</summary>\n");
-        content.run();
-        return raw("</details>\n");
-    }
-
-    /** A chart that keeps its text size on a narrow screen, and scrolls sideways there. */
-    Html chart(String picture) {
-        return raw(PageStyle.chart(picture));
-    }
-
-    /** A chart drawn once for wide and once for narrow screens, so that it never scrolls. */
-    Html fittedChart(TimeAxis axis, Function<TimeAxis, String> draw) {
-        raw("<div class=\"for-wide\">").raw(draw.apply(axis)).raw("</div>\n");
-        return raw("<div class=\"for-narrow\" hidden>")
-                .raw(draw.apply(axis.narrow()))
-                .raw("</div>\n");
+    /** Formats numbers alike in every locale. */
+    public static String format(String pattern, double value) {
+        return String.format(Locale.ROOT, pattern, value);
     }
 
     @Override
-    public String toString() {
-        return text.toString();
+    public void setContext(String tagName, String attributeName) {}
+
+    @Override
+    public void writeContent(String markup) {
+        text.append(markup);
+    }
+
+    @Override
+    public void writeContent(String markup, int beginIndex, int endIndex) {
+        text.append(markup, beginIndex, endIndex);
+    }
+
+    @Override
+    public void writeUserContent(String value) {
+        text.append(Svg.escape(value));
     }
 }

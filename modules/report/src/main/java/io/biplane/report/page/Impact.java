@@ -1,21 +1,20 @@
 package io.biplane.report.page;
 
+import io.biplane.report.outline.Account;
 import io.biplane.report.outline.Durations;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.testbed.detail.Cause;
-import io.biplane.testbed.detail.Explained;
 import io.biplane.testbed.detail.Outage;
-import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Series;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -24,136 +23,49 @@ import java.util.stream.Collectors;
  * else the slowest operation that a step caused.
  */
 @NullMarked
-final class Impact {
+record Impact(RunResult result) {
     /** With more variants than this, only the worst is described. */
     private static final int VARIANTS_MAX = 2;
 
-    private static final List<String> COLOURS = List.of("#d9730d", "#0967d2", "#2f9e44", "#8719e0");
+    static final List<String> COLOURS = List.of("#d9730d", "#0967d2", "#2f9e44", "#8719e0");
 
-    private final RunResult result;
-    private final Html html;
-
-    private Impact(RunResult result, Html html) {
-        this.result = result;
-        this.html = html;
+    List<Account> described() {
+        List<Account> all = Account.of(result);
+        return all.size() <= VARIANTS_MAX
+                ? all
+                : List.of(Collections.max(all, Comparator.comparingLong(Impact::harmNanos)));
     }
 
-    static void write(RunResult result, Html html) {
-        Impact impact = new Impact(result, html);
-        html.raw("<div class=\"answer\">");
-        for (VariantResult variant : impact.described()) {
-            longestOutage(variant)
-                    .ifPresentOrElse(
-                            outage -> impact.outage(variant, outage),
-                            () -> spike(variant).ifPresent(one -> impact.spike(variant, one)));
-        }
-        impact.virtualization();
-        html.raw("</div>\n");
-    }
-
-    private List<VariantResult> described() {
-        return result.variants().size() <= VARIANTS_MAX
-                ? result.variants()
-                : result.variants().stream()
-                        .max(Comparator.comparingLong(Impact::harmNanos))
-                        .stream()
-                        .toList();
-    }
-
-    private static long harmNanos(VariantResult variant) {
-        return longestOutage(variant)
-                .map(Impact::nanos)
-                .or(() -> spike(variant).map(one -> one.path().operation().responseNanos()))
+    private static long harmNanos(Account account) {
+        return account.longestOutage()
+                .map(Outage::nanos)
+                .or(() -> account.spike().map(one -> one.path().operation().responseNanos()))
                 .orElse(0L);
     }
 
-    private static long nanos(Outage outage) {
-        return outage.untilNanos() - outage.fromNanos();
-    }
-
-    private static Optional<Outage> longestOutage(VariantResult variant) {
-        return variant.details().explanations().outages().stream()
-                .max(Comparator.comparingLong(Impact::nanos));
-    }
-
-    private static Optional<Explained> spike(VariantResult variant) {
-        return variant.details().explanations().slowest().stream()
-                .filter(one ->
-                        one.chain().stream().anyMatch(cause -> cause.kind() == Cause.Kind.STEP))
-                .max(Comparator.comparingLong(one -> one.path().operation().responseNanos()));
-    }
-
-    private void outage(VariantResult variant, Outage outage) {
-        int count = variant.details().explanations().outages().size();
-        paragraph(
-                variant,
-                count == 1 ? "Outage" : "Longest of " + count + " outages",
-                outage.load() + " had no answer" + outage.place() + " for "
-                        + Durations.rounded(nanos(outage)) + " from "
-                        + Durations.seconds(outage.fromNanos()),
-                outage.chain());
-        List<OutageParts.Part> parts = OutageParts.of(variant, outage);
-        if (parts.isEmpty()) {
-            return;
-        }
-        html.raw("<div class=\"parts\">");
-        for (int i = 0; i < parts.size(); i++) {
-            html.raw(String.format(
-                    Locale.ROOT,
-                    "<span style=\"flex:%.1f;background:%s\"></span>",
-                    1000.0 * parts.get(i).nanos() / nanos(outage),
-                    COLOURS.get(i)));
-        }
-        html.raw("</div><ul class=\"legend\">");
-        for (int i = 0; i < parts.size(); i++) {
-            html.raw("<li><span style=\"background:" + COLOURS.get(i) + "\"></span>");
-            html.element("b", "", Durations.rounded(parts.get(i).nanos()));
-            html.words(" " + parts.get(i).name()).raw("</li>");
-        }
-        html.raw("</ul>\n");
-    }
-
-    private void spike(VariantResult variant, Explained one) {
-        RawSample operation = one.path().operation();
-        paragraph(
-                variant,
-                "Spike",
-                operation.load() + " " + operation.operation() + " took "
-                        + Durations.rounded(operation.responseNanos()) + " at "
-                        + Durations.seconds(operation.dueAtNanos()),
-                one.chain());
-    }
-
-    private void paragraph(VariantResult variant, String title, String text, List<Cause> chain) {
-        String label = variant.variant().label();
-        html.raw("<p>").element("b", "", title + (label.isEmpty() ? "" : " with " + label) + ":");
-        html.words(" " + text + (chain.isEmpty() ? "" : ". Why: " + Cause.words(chain)) + ".");
-        html.raw("</p>\n");
-    }
-
-    /** The order of a drain is that of docs/virtual-clusters.md, under Draining. */
-    private void virtualization() {
-        boolean isCause = result.header().scenarios().stream()
+    /**
+     * Whether a spike comes of the order of a drain: that of docs/virtual-clusters.md, under
+     * Draining.
+     */
+    boolean isOfVirtualization() {
+        return result.header().scenarios().stream()
                 .filter(scenario -> scenario.clusters().stream().allMatch(ClusterSpec::virtualized))
-                .flatMap(scenario -> result.variants().stream()
-                        .filter(variant -> variant.variant().equals(scenario.variant())))
-                .anyMatch(variant -> longestOutage(variant).isEmpty()
-                        && spike(variant)
-                                .filter(one -> one.chain().getFirst().kind() == Cause.Kind.FLOW)
-                                .isPresent()
-                        && drain(variant)
-                                .filter(drain -> reruns(variant, drain) > 0)
-                                .isPresent());
-        if (!isCause) {
-            return;
-        }
-        html.raw("<p><b>Virtualization:</b> a node drains the SQL servers of its virtual clusters");
-        html.raw(" first, then the system's, and moves its leases last. Until then, distributed");
-        html.words(" queries still send parts to it, and have to run again. The drain had ");
-        html.words(described().stream()
-                .flatMap(variant -> drain(variant).map(drain -> counted(variant, drain)).stream())
-                .collect(Collectors.joining(", and ")));
-        html.raw(".</p>\n");
+                .flatMap(scenario -> Account.of(result).stream()
+                        .filter(one -> one.variant().variant().equals(scenario.variant())))
+                .filter(one -> one.outages().isEmpty())
+                .filter(one -> drain(one.variant()).stream()
+                        .anyMatch(drain -> reruns(one.variant(), drain) > 0))
+                .flatMap(one -> one.spike().stream())
+                .anyMatch(spike -> spike.chain().getFirst().kind() == Cause.Kind.FLOW);
+    }
+
+    /** Such as {@code 12 reruns in 2.2 s}, for each described variant. */
+    String reruns() {
+        return described().stream()
+                .flatMap(one -> drain(one.variant())
+                        .map(drain -> counted(one.variant(), drain) + one.label(" with ", ""))
+                        .stream())
+                .collect(Collectors.joining(", and "));
     }
 
     private static Optional<FaultWindow> drain(VariantResult variant) {
@@ -164,12 +76,8 @@ final class Impact {
 
     private static String counted(VariantResult variant, FaultWindow drain) {
         long reruns = reruns(variant, drain);
-        String label = variant.variant().label();
-        return reruns
-                + (reruns == 1 ? " rerun in " : " reruns in ")
-                + Durations.rounded(
-                        drain.endNanos(variant.trace().endedAtNanos()) - drain.fromNanos())
-                + (label.isEmpty() ? "" : " with " + label);
+        long nanos = drain.endNanos(variant.trace().endedAtNanos()) - drain.fromNanos();
+        return reruns + (reruns == 1 ? " rerun in " : " reruns in ") + Durations.rounded(nanos);
     }
 
     private static long reruns(VariantResult variant, FaultWindow drain) {

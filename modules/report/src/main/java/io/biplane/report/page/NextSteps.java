@@ -1,22 +1,20 @@
 package io.biplane.report.page;
 
-import io.biplane.report.picture.ClientOutages;
-import io.biplane.runner.api.CheckResult;
+import io.biplane.report.outline.Account;
+import io.biplane.report.outline.Story;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.ShellWord;
-import io.biplane.runner.api.ThresholdResult;
-import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.measure.Silences.Silence;
-import io.biplane.testbed.result.Outcome;
 
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
-/** What a reader can do now: commands that look closer, and the files beside the page. */
+/** What a reader can do now: commands that look closer. */
 final class NextSteps {
     /**
      * Virtual time that is worth stepping through: some statements and what the nodes say
@@ -27,38 +25,29 @@ final class NextSteps {
     private static final long MILLISECOND_NANOS = 1_000_000;
 
     private final RunResult result;
-    private final Html html;
+    private final Map<String, String> commands = new LinkedHashMap<>();
 
-    private NextSteps(RunResult result, Html html) {
+    private NextSteps(RunResult result) {
         this.result = result;
-        this.html = html;
     }
 
-    static void write(RunResult result, Html html) {
-        new NextSteps(result, html).write();
-    }
-
-    private void write() {
-        html.heading("next", "What to do next");
+    /** The commands, by what they do. */
+    static Map<String, String> of(RunResult result) {
+        NextSteps next = new NextSteps(result);
         if (result.header().driver().isEmpty()) {
-            html.raw("<p>Run these commands in this page's folder.</p>\n<ul>\n");
-            commandsOfTheFolder();
+            next.commandsOfTheFolder();
         } else {
-            html.raw("<ul>\n");
-            command("Replay this run", result.header().replayCommand());
+            next.commands.put("Replay this run", result.header().replayCommand());
         }
-        for (VariantResult variant : result.variants()) {
-            files(variant);
-        }
-        html.raw("</ul>\n");
+        return next.commands;
     }
 
     /** They name only the folder's own files, since the folder may be moved. */
     private void commandsOfTheFolder() {
         String replay = ShellWord.biplane("replay", ".");
-        command("Replay this run", replay);
+        commands.put("Replay this run", replay);
         moment().ifPresent(at -> commandsOfTheMoment(replay, at));
-        command(
+        commands.put(
                 "Run the same steps with another seed",
                 ShellWord.biplane(
                         "run",
@@ -69,7 +58,7 @@ final class NextSteps {
                 .limit(1)
                 .flatMap(variant -> variant.course().faults().stream().skip(1))
                 .findFirst()
-                .ifPresent(next -> command(
+                .ifPresent(next -> commands.put(
                         "Show the messages around the next step",
                         ShellWord.biplane(
                                 "report", ".", "--format", "svg", "--messages", next.step())));
@@ -85,9 +74,9 @@ final class NextSteps {
         // Earlier it had not begun.
         long untilMillis = (atNanos + MILLISECOND_NANOS - 1) / MILLISECOND_NANOS;
         if (atNanos > endNanos) {
-            command("Explain what led to the failure", "biplane explain .");
+            commands.put("Explain what led to the failure", "biplane explain .");
         } else {
-            command(
+            commands.put(
                     "Explain what was wrong " + moment.words(),
                     "biplane explain . --at "
                             + seconds(Math.min(
@@ -98,7 +87,7 @@ final class NextSteps {
                 .flatMap(variant -> variant.findings().checks().stream())
                 .anyMatch(check ->
                         check.kind().endsRun() && check.atNanos().equals(OptionalLong.of(atNanos)));
-        command(
+        commands.put(
                 isLast ? "List the events that led there" : "List the events from that time on",
                 replay + " --step --from "
                         + seconds(isLast ? Math.max(0, fromMillis - STRETCH_MILLIS) : fromMillis)
@@ -109,16 +98,14 @@ final class NextSteps {
         return String.format(Locale.ROOT, "%.3fs", millis / 1e3);
     }
 
-    private void command(String words, String command) {
-        html.raw("<li>").words(words).raw(": ").element("code", "", command).raw("</li>\n");
-    }
-
     /**
      * Where the first broken expectation was seen; else where the longest silence began; else the
      * first step.
      */
     private Optional<Moment> moment() {
-        LongStream broken = result.variants().stream().flatMapToLong(NextSteps::brokenAt);
+        LongStream broken = Account.of(result).stream()
+                .flatMap(account -> account.failures().stream())
+                .flatMapToLong(failure -> failure.atNanos().stream());
         LongStream steps = result.variants().stream()
                 .flatMap(variant -> variant.course().faults().stream())
                 .mapToLong(fault -> fault.fromNanos());
@@ -137,41 +124,10 @@ final class NextSteps {
     }
 
     private Optional<Silence> worstOutage() {
-        return result.variants().stream()
-                .flatMap(variant -> variant.traffic().operations().stream()
-                        .map(total -> total.load())
-                        .distinct()
-                        .flatMap(load -> ClientOutages.of(variant, load, "").stream())
-                        .map(silence ->
-                                new Silence(Story.begin(variant, silence), silence.untilNanos())))
+        return Account.of(result).stream()
+                .flatMap(account -> account.outages().stream()
+                        .map(outage -> new Silence(
+                                Story.begin(account.variant(), outage), outage.untilNanos())))
                 .max(Comparator.comparingLong(Silence::nanos));
-    }
-
-    private static LongStream brokenAt(VariantResult variant) {
-        return Stream.concat(
-                        variant.findings().checks().stream()
-                                .filter(check -> check.outcome() == Outcome.BROKEN)
-                                .map(CheckResult::atNanos),
-                        variant.findings().thresholds().stream()
-                                .filter(threshold -> threshold.outcome() == Outcome.BROKEN)
-                                .map(ThresholdResult::atNanos))
-                .flatMapToLong(OptionalLong::stream);
-    }
-
-    private void files(VariantResult variant) {
-        String suffix = PictureFiles.suffix(result, variant);
-        String label = variant.variant().label();
-        String folder = suffix.isEmpty() ? "" : variant.variant().fileName() + "/";
-        html.raw("<li>").words(label.isEmpty() ? "Files" : label).raw(": ");
-        html.link("messages" + suffix + ".svg", "messages around a step").raw(" · ");
-        if (!variant.details().history().isEmpty()
-                || !variant.details().operations().isEmpty()) {
-            html.link("timeline" + suffix + ".html", "operations per client").raw(" · ");
-        }
-        if (!variant.details().history().isEmpty()) {
-            html.link(folder + "history.txt", "history").raw(" · ");
-        }
-        html.link(folder + "events.jsonl", "events").raw(" · ");
-        html.link(folder + "nodes/", "node logs").raw("</li>\n");
     }
 }

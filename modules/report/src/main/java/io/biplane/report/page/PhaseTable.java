@@ -1,225 +1,117 @@
 package io.biplane.report.page;
 
 import io.biplane.runner.api.VariantResult;
-import io.biplane.scenario.model.Variant;
+import io.biplane.testbed.result.LatencySummary;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Phase;
 
-import java.util.LinkedHashSet;
+import org.jspecify.annotations.NullMarked;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Latencies and errors by phase, one row an operation, one group of columns a variant; what is
  * worse than before stands out.
+ *
+ * @param isUsual whether the other phases are held against this one
+ * @param rows by operation, its figures in each variant; none where a variant lacks it
  */
-final class PhaseTable {
-    private static final String[] FIGURES = {"ok", "errors", "p50", "p95", "p99", "max"};
+@NullMarked
+record PhaseTable(String phase, boolean isUsual, Map<String, List<List<Figure>>> rows) {
+    static final List<String> FIGURES = List.of("ok", "errors", "p50", "p95", "p99", "max");
+
+    /** Longer tables show what stands out only, the rest on request. */
+    static final int PHASES_MAX = 5;
+
     /** From this factor over what was usual before on, a latency stands out. Our choice. */
     private static final long FELT_FACTOR = 2;
+
     /** A quantile stands out when it is of at least so many operations. */
     private static final long COUNT_MIN = 10;
-    /** Longer tables show what stands out only, the rest on request. */
-    private static final int PHASES_MAX = 5;
 
-    private static final String FELT = " felt";
-    private static final String ERRORS = " errors";
+    /** @param standsOut its class in the style sheet, after a blank; or empty */
+    record Figure(String text, String standsOut) {}
 
-    private final List<VariantResult> variants;
-    /** Of each of them, in their order. */
-    private final List<Map<String, Phase>> phases;
-
-    /** What its other phases are held against, by variant; thousands of rows ask for it. */
-    private final List<Optional<Phase>> usual;
-
-    private final Html html;
-
-    private PhaseTable(List<VariantResult> variants, Html html) {
-        this.variants = variants;
-        this.phases = variants.stream().map(one -> one.phasesAmong(variants)).toList();
-        this.usual = variants.stream().map(one -> one.traffic().usual()).toList();
-        this.html = html;
-    }
-
-    static void write(List<VariantResult> variants, Html html) {
-        PhaseTable table = new PhaseTable(variants, html);
-        List<String> all = table.phaseNames();
-        if (all.size() <= PHASES_MAX) {
-            table.write(all);
-            return;
-        }
-        List<String> notable = all.stream()
-                .filter(name -> table.isUsual(name) || table.standsOut(name))
+    /** One for each phase of any variant. */
+    static List<PhaseTable> of(List<VariantResult> variants) {
+        List<Map<String, Phase>> phases =
+                variants.stream().map(one -> one.phasesAmong(variants)).toList();
+        List<Optional<Phase>> usual =
+                variants.stream().map(one -> one.traffic().usual()).toList();
+        return phases.stream()
+                .flatMap(own -> own.keySet().stream())
+                .distinct()
+                .map(name -> of(
+                        name,
+                        phases.stream()
+                                .map(own -> Optional.ofNullable(own.get(name)))
+                                .toList(),
+                        usual))
                 .toList();
-        boolean hasUsual = all.stream().anyMatch(table::isUsual);
-        html.raw("<p>Only " + (hasUsual ? "the baseline and " : "")
-                + "the phases with slowdowns or errors are shown; ");
-        html.raw(all.size() - notable.size() + " others are folded below.</p>\n");
-        table.write(notable);
-        html.raw("<details><summary>All " + all.size() + " phases</summary>\n");
-        table.write(all);
-        html.raw("</details>\n");
     }
 
-    /** Whether others are held against a phase. */
-    private boolean isUsual(String name) {
-        return usual.stream()
+    private static PhaseTable of(
+            String name, List<Optional<Phase>> phases, List<Optional<Phase>> usual) {
+        Map<String, List<List<Figure>>> rows = new LinkedHashMap<>();
+        phases.stream()
+                .flatMap(Optional::stream)
+                .flatMap(phase -> phase.operations().stream())
+                .filter(total -> total.ok() + total.errors() > 0)
+                .forEach(total -> rows.put(nameOf(total), new ArrayList<>()));
+        rows.forEach((operation, row) -> {
+            for (int i = 0; i < phases.size(); i++) {
+                // The warm-up is held against itself: no step is felt in it, but clients that
+                // connect.
+                Optional<OperationTotal> before =
+                        total(usual.get(i).filter(_ -> !name.equals(Phase.WARM_UP)), operation);
+                row.add(total(phases.get(i), operation)
+                        .map(total -> figures(total, before.orElse(total).response()))
+                        .orElse(List.of()));
+            }
+        });
+        boolean isUsual = usual.stream()
                 .flatMap(Optional::stream)
                 .anyMatch(one -> one.name().equals(name));
+        return new PhaseTable(name, isUsual, rows);
     }
 
-    /** Whether anything in a phase is coloured. */
-    private boolean standsOut(String name) {
-        for (VariantResult variant : variants) {
-            Optional<Phase> phase = phase(variant, name);
-            if (phase.isEmpty()) {
-                continue;
-            }
-            for (OperationTotal total : phase.get().operations()) {
-                OperationTotal before = before(variant, name, total);
-                boolean felt =
-                        isFelt(total.response().maxNanos(), before.response().maxNanos(), COUNT_MIN)
-                                || isFelt(
-                                        total.response().p99Nanos(),
-                                        before.response().p99Nanos(),
-                                        total.response().count());
-                if (felt || total.errors() > 0) {
-                    return true;
-                }
-            }
-        }
-        return false;
+    /** Whether it is the baseline, or anything in it is coloured. */
+    boolean isNotable() {
+        return isUsual
+                || rows.values().stream()
+                        .flatMap(List::stream)
+                        .flatMap(List::stream)
+                        .anyMatch(figure -> !figure.standsOut.isEmpty());
     }
 
-    /**
-     * What an operation of a phase is held against; itself in the warm-up, in which no step is felt
-     * but clients that connect.
-     */
-    private OperationTotal before(VariantResult variant, String phase, OperationTotal total) {
-        return usual.get(placeOf(variant))
-                .filter(one -> !phase.equals(Phase.WARM_UP))
-                .flatMap(one -> total(variant, one.name(), nameOf(total)))
-                .orElse(total);
-    }
-
-    private void write(List<String> names) {
-        head();
-        for (String name : names) {
-            Set<String> operations = new LinkedHashSet<>();
-            for (VariantResult variant : variants) {
-                phase(variant, name)
-                        .ifPresent(phase -> phase.operations().forEach(total -> {
-                            if (total.ok() + total.errors() > 0) {
-                                operations.add(nameOf(total));
-                            }
-                        }));
-            }
-            boolean first = true;
-            for (String operation : operations) {
-                row(name, operation, first ? operations.size() : 0);
-                first = false;
-            }
-        }
-        html.raw("</table></div>\n");
-    }
-
-    private void head() {
-        boolean several = variants.size() > 1;
-        html.raw("<div class=\"wide\"><table cellpadding=\"4\"><tr>");
-        if (several) {
-            html.raw("<th></th><th></th>");
-            for (VariantResult variant : variants) {
-                html.element(
-                        "th",
-                        " class=\"group\" colspan=\"" + FIGURES.length + "\"",
-                        variant.variant().label());
-            }
-            html.raw("</tr>\n<tr>");
-        }
-        html.raw("<th>phase</th><th>operation</th>");
-        for (int i = 0; i < variants.size(); i++) {
-            for (String figure : FIGURES) {
-                boolean begins = figure.equals(FIGURES[0]) && several;
-                html.element("th", begins ? " class=\"n group\"" : " class=\"n\"", figure);
-            }
-        }
-        html.raw("</tr>\n");
-    }
-
-    private List<String> phaseNames() {
-        return phases.stream().flatMap(own -> own.keySet().stream()).distinct().toList();
-    }
-
-    private void row(String phase, String operation, int rowsOfPhase) {
-        html.raw("<tr>");
-        if (rowsOfPhase > 0) {
-            html.element("td", " valign=\"top\" rowspan=\"" + rowsOfPhase + "\"", phase);
-        }
-        html.element("td", "", operation);
-        for (VariantResult variant : variants) {
-            Optional<OperationTotal> total = total(variant, phase, operation);
-            if (total.isPresent()) {
-                figures(total.get(), before(variant, phase, total.get()));
-            } else {
-                html.element("td", " class=\"group\" colspan=\"" + FIGURES.length + "\"", "");
-            }
-        }
-        html.raw("</tr>\n");
-    }
-
-    private void figures(OperationTotal total, OperationTotal before) {
-        boolean several = variants.size() > 1;
-        cell(String.valueOf(total.ok()), several ? "n group" : "n", "");
-        cell(String.valueOf(total.errors()), "n", total.errors() > 0 ? ERRORS : "");
-        cell(
-                total.response().p50Nanos(),
-                before.response().p50Nanos(),
-                total.response().count());
-        cell(
-                total.response().p95Nanos(),
-                before.response().p95Nanos(),
-                total.response().count());
-        cell(
-                total.response().p99Nanos(),
-                before.response().p99Nanos(),
-                total.response().count());
-        cell(total.response().maxNanos(), before.response().maxNanos(), COUNT_MIN);
+    private static List<Figure> figures(OperationTotal total, LatencySummary before) {
+        LatencySummary took = total.response();
+        return List.of(
+                new Figure(String.valueOf(total.ok()), ""),
+                new Figure(String.valueOf(total.errors()), total.errors() > 0 ? " errors" : ""),
+                latency(took.p50Nanos(), before.p50Nanos(), took.count()),
+                latency(took.p95Nanos(), before.p95Nanos(), took.count()),
+                latency(took.p99Nanos(), before.p99Nanos(), took.count()),
+                latency(took.maxNanos(), before.maxNanos(), COUNT_MIN));
     }
 
     /** Of a handful of operations a quantile says nothing. */
-    private static boolean isFelt(long nanos, long beforeNanos, long count) {
-        return count >= COUNT_MIN && beforeNanos > 0 && nanos >= FELT_FACTOR * beforeNanos;
+    private static Figure latency(long nanos, long beforeNanos, long count) {
+        boolean isFelt =
+                count >= COUNT_MIN && beforeNanos > 0 && nanos >= FELT_FACTOR * beforeNanos;
+        return new Figure(
+                nanos == 0 ? "–" : Html.format("%.1f", nanos / 1e6), isFelt ? " felt" : "");
     }
 
-    private void cell(long nanos, long beforeNanos, long count) {
-        boolean felt = isFelt(nanos, beforeNanos, count);
-        cell(
-                nanos == 0 ? "–" : String.format(Locale.ROOT, "%.1f", nanos / 1e6),
-                "n",
-                felt ? FELT : "");
-    }
-
-    private void cell(String text, String css, String standsOut) {
-        html.element("td", " align=\"right\" class=\"" + css + standsOut + "\"", text);
-    }
-
-    private Optional<Phase> phase(VariantResult variant, String name) {
-        return Optional.ofNullable(phases.get(placeOf(variant)).get(name));
-    }
-
-    private int placeOf(VariantResult variant) {
-        List<Variant> order = variants.stream().map(VariantResult::variant).toList();
-        return order.indexOf(variant.variant());
-    }
-
-    private Optional<OperationTotal> total(VariantResult variant, String phase, String operation) {
-        return phase(variant, phase)
-                .flatMap(found -> found.operations().stream()
-                        .filter(total -> nameOf(total).equals(operation))
-                        .findFirst());
+    private static Optional<OperationTotal> total(Optional<Phase> phase, String operation) {
+        return phase.stream()
+                .flatMap(found -> found.operations().stream())
+                .filter(total -> nameOf(total).equals(operation))
+                .findFirst();
     }
 
     private static String nameOf(OperationTotal total) {

@@ -1,5 +1,6 @@
 package io.biplane.report.page;
 
+import io.biplane.report.outline.Account;
 import io.biplane.runner.api.VariantResult;
 
 import java.util.List;
@@ -11,13 +12,14 @@ public final class StoryText {
 
     /** A line each: {@code 12.0s timeline kill n2}. */
     public static List<String> of(VariantResult variant) {
-        return Story.of(variant).stream()
-                .map(line -> String.format(
-                        Locale.ROOT,
-                        "%7.3fs  %-8s  %s",
-                        line.atNanos() / 1e9,
-                        line.voice().word(),
-                        line.text()))
-                .toList();
+        return new Account(variant)
+                .story().stream()
+                        .map(line -> String.format(
+                                Locale.ROOT,
+                                "%7.3fs  %-8s  %s",
+                                line.atNanos() / 1e9,
+                                line.voice().word(),
+                                line.text()))
+                        .toList();
     }
 }

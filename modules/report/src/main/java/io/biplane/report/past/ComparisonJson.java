@@ -1,95 +1,71 @@
 package io.biplane.report.past;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-
 import io.biplane.report.export.JsonText;
 
-import java.io.IOException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalDouble;
 
 /** A comparison for programs. Keys are sorted. */
-public final class ComparisonJson {
-    private static final String FIRST = "first";
-    private static final String SECOND = "second";
+public record ComparisonJson(
+        Run first,
+        List<String> remarks,
+        List<Line> scenario,
+        Run second,
+        List<OfVariant> variants) {
+    record Run(
+            String build,
+            String folder,
+            String name,
+            String replay,
+            String seeds,
+            String verdict) {}
 
-    private final JsonGenerator json;
+    record Line(String line, String onlyIn) {}
 
-    private ComparisonJson(JsonGenerator json) {
-        this.json = json;
-    }
+    record OfVariant(List<Difference> differences, int equal, String variant) {}
+
+    record Difference(
+            Optional<Entry> first, String name, Optional<Entry> second, PastRun.Topic topic) {}
+
+    record Entry(Optional<String> outcome, String text, OptionalDouble value) {}
 
     /** One object, with a line feed at its end. */
     public static String of(Comparison comparison) {
-        return JsonText.of(json -> new ComparisonJson(json).write(comparison));
+        return JsonText.of(new ComparisonJson(
+                run(comparison.first()),
+                comparison.remarks(),
+                comparison.scenario().stream()
+                        .map(line -> new Line(line.text(), line.isFirst() ? "first" : "second"))
+                        .toList(),
+                run(comparison.second()),
+                comparison.variants().stream().map(ComparisonJson::variant).toList()));
     }
 
-    private void write(Comparison comparison) throws IOException {
-        json.writeStartObject();
-        run(FIRST, comparison.first());
-        json.writeArrayFieldStart("remarks");
-        for (String remark : comparison.remarks()) {
-            json.writeString(remark);
-        }
-        json.writeEndArray();
-        json.writeArrayFieldStart("scenario");
-        for (TextDifference.Line line : comparison.scenario()) {
-            json.writeStartObject();
-            json.writeStringField("line", line.text());
-            json.writeStringField("only_in", line.isFirst() ? FIRST : SECOND);
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        run(SECOND, comparison.second());
-        json.writeArrayFieldStart("variants");
-        for (Comparison.OfVariant variant : comparison.variants()) {
-            variant(variant);
-        }
-        json.writeEndArray();
-        json.writeEndObject();
+    private static Run run(PastRun run) {
+        return new Run(
+                run.build(),
+                run.folder().toString(),
+                run.name(),
+                run.replay(),
+                run.seeds(),
+                run.verdict().toLowerCase(Locale.ROOT));
     }
 
-    private void run(String which, PastRun run) throws IOException {
-        json.writeObjectFieldStart(which);
-        json.writeStringField("build", run.build());
-        json.writeStringField("folder", run.folder().toString());
-        json.writeStringField("name", run.name());
-        json.writeStringField("replay", run.replay());
-        json.writeStringField("seeds", run.seeds());
-        json.writeStringField("verdict", run.verdict().toLowerCase(Locale.ROOT));
-        json.writeEndObject();
+    private static OfVariant variant(Comparison.OfVariant variant) {
+        List<Difference> differences = variant.differences().stream()
+                .map(one -> new Difference(
+                        one.first().map(ComparisonJson::entry),
+                        one.either().name(),
+                        one.second().map(ComparisonJson::entry),
+                        one.either().topic()))
+                .toList();
+        return new OfVariant(differences, variant.equal(), variant.label());
     }
 
-    private void variant(Comparison.OfVariant variant) throws IOException {
-        json.writeStartObject();
-        json.writeArrayFieldStart("differences");
-        for (Comparison.Difference difference : variant.differences()) {
-            json.writeStartObject();
-            entry(FIRST, difference.first());
-            json.writeStringField("name", difference.either().name());
-            entry(SECOND, difference.second());
-            json.writeStringField(
-                    "topic", difference.either().topic().name().toLowerCase(Locale.ROOT));
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        json.writeNumberField("equal", variant.equal());
-        json.writeStringField("variant", variant.label());
-        json.writeEndObject();
-    }
-
-    private void entry(String which, Optional<PastRun.Entry> entry) throws IOException {
-        if (entry.isEmpty()) {
-            return;
-        }
-        json.writeObjectFieldStart(which);
-        if (!entry.get().outcome().isEmpty()) {
-            json.writeStringField("outcome", entry.get().outcome());
-        }
-        json.writeStringField("text", entry.get().text());
-        if (entry.get().value().isPresent()) {
-            json.writeNumberField("value", entry.get().value().getAsDouble());
-        }
-        json.writeEndObject();
+    private static Entry entry(PastRun.Entry entry) {
+        Optional<String> outcome = Optional.of(entry.outcome()).filter(word -> !word.isEmpty());
+        return new Entry(outcome, entry.text(), entry.value());
     }
 }

@@ -1,10 +1,9 @@
 package io.biplane.report.past;
 
-import io.biplane.report.page.PageStyle;
+import io.biplane.report.page.Html;
 import io.biplane.report.svg.Svg;
 
 import java.util.List;
-import java.util.Locale;
 
 /**
  * {@code index.html} of a store: past runs, newest first, with relative links, for any static web
@@ -33,7 +32,7 @@ public final class StorePage {
      */
     public record Row(
             String scenario, String folder, String page, String time, String what, String verdict) {
-        private String link() {
+        String link() {
             return Svg.href(String.join("/", scenario, folder, page));
         }
     }
@@ -45,29 +44,6 @@ public final class StorePage {
      * @param older how many there are beside them
      */
     public static String render(List<Row> rows, int older) {
-        StringBuilder html = new StringBuilder(16_384);
-        html.append(PageStyle.begin(TITLE, "Runs", STYLE));
-        html.append("<table><tr><th>scenario</th><th>verdict</th>");
-        html.append("<th>seed</th><th>made (UTC)</th></tr>\n");
-        for (Row row : rows) {
-            html.append("<tr><td><a href=\"").append(Svg.escape(row.link())).append("\">");
-            html.append(Svg.escape(row.scenario())).append("</a></td><td class=\"");
-            html.append(row.verdict().toLowerCase(Locale.ROOT)).append("\">");
-            html.append(Svg.escape(row.verdict())).append("</td><td>");
-            html.append(Svg.escape(row.what())).append("</td><td>");
-            html.append(Svg.escape(row.time())).append("</td></tr>\n");
-        }
-        html.append("</table>\n");
-        if (older > 0) {
-            html.append("<p>").append(older).append(" older runs are in their folders.</p>\n");
-        }
-        return html.append("</main></body></html>\n").toString();
+        return Html.of((out, tags) -> JteStoreGenerated.render(out, tags, rows, older));
     }
-
-    /** Verdicts as the reports colour them. */
-    private static final String STYLE =
-            "td.passed,td.held{background:var(--good);color:var(--good-ink);font-weight:bold}"
-                    + "td.failed,td.crashed,td.broken,td.diverged"
-                    + "{background:var(--bad);color:var(--bad-ink);font-weight:bold}"
-                    + "td.inconclusive,td.interrupted{background:var(--doubt);color:var(--doubt-ink)}";
 }

@@ -2,7 +2,9 @@ package io.biplane.report.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.report.outline.Account;
 import io.biplane.report.outline.Headline;
+import io.biplane.report.page.HtmlReport;
 import io.biplane.report.page.Runs;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.RunVerdict;
@@ -10,6 +12,7 @@ import io.biplane.runner.api.RunVerdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The default summary names what did the harm. */
@@ -73,7 +76,13 @@ class SummaryCausesTest {
                 timeline: [{ at: 1s, kill: [n4, n5] }]
                 horizon: 12s
                 """);
-        assertThat(summary(result)).containsPattern("no quorum at the end: [^█]*main.kv/2");
+        assertThat(summary(result))
+                .containsPattern(
+                        "main.kv/2[^█]* lost (its|their) quorum at 1.0 s and never recovered");
+        new HtmlReport().write(result, folder);
+        String lost = new Account(result.variants().getFirst()).lostQuorums().getFirst();
+        assertThat(Files.readString(folder.resolve("report.html")))
+                .containsSubsequence("Quorum:", lost, "What happened</h2>", lost);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.biplane.report.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.report.outline.Durations;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.detail.Cause;
@@ -53,14 +54,12 @@ class DrainPageTest {
     void the_top_table_leaves_out_the_warm_up() throws Exception {
         RunResult result = Runs.of("quiet.yaml", TEXT + "warmup: 1s\nhorizon: 2s\n", folder);
         VariantResult variant = result.variants().get(0);
-        Html html = new Html();
-
-        Glance.write(result, html);
+        String html = Html.of((out, tags) -> JteGlanceGenerated.render(out, tags, result));
 
         assertThat(slowest(variant, 0).dueAtNanos()).isLessThan(1_000_000_000L);
-        assertThat(html.toString())
-                .contains(
-                        ">" + Story.length(slowest(variant, 1_000_000_000L).responseNanos()) + "<")
+        assertThat(html)
+                .contains(">"
+                        + Durations.length(slowest(variant, 1_000_000_000L).responseNanos()) + "<")
                 .contains(" at 1.")
                 .doesNotContain(" at 0.");
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.biplane.report.outline.Headline;
+import io.biplane.report.outline.OutageParts;
 import io.biplane.report.picture.PathPicture;
 import io.biplane.report.picture.TimeAxis;
 import io.biplane.report.svg.Svg;
@@ -202,7 +203,7 @@ class FailedRunPageTest {
                 .extracting(chart -> chart.group(1) + " " + chart.group(2))
                 .startsWith("for-wide 960", "for-narrow 380")
                 .containsOnly("for-wide 960", "for-narrow 380", "chart 960");
-        assertThat(PageStyle.TEXT).contains(".chart svg{min-width:900px}");
+        assertThat(report).contains(".chart svg{min-width:900px}");
     }
 
     @Test

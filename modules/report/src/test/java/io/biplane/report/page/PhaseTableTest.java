@@ -45,9 +45,8 @@ final class PhaseTableTest {
                 new VariantResult.Course(
                         List.of(), List.of(), List.of(), List.of(), ChangesSeen.NONE, Map.of()),
                 Details.NONE);
-        Html html = new Html();
-        PhaseTable.write(List.of(variant), html);
-        return html.toString().replaceAll("(?s)<details>.*", "");
+        return Html.of((out, tags) -> JtePhasesGenerated.render(out, tags, List.of(variant)))
+                .replaceAll("(?s)<details>.*", "");
     }
 
     /** With a step inside the warm-up there is no phase "before": the warm-up stands for it. */

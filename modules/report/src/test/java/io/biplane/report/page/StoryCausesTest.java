@@ -2,6 +2,7 @@ package io.biplane.report.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.report.outline.Story;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.result.Series;

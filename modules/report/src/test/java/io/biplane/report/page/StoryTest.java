@@ -2,6 +2,7 @@ package io.biplane.report.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.report.outline.Story;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunVerdict;
 import io.biplane.runner.api.VariantResult;
@@ -10,7 +11,9 @@ import io.biplane.scenario.source.SourcePosition;
 import io.biplane.testbed.detail.Details;
 import io.biplane.testbed.detail.Explanations;
 import io.biplane.testbed.detail.MessageLog;
+import io.biplane.testbed.detail.Outage;
 import io.biplane.testbed.detail.RawSample;
+import io.biplane.testbed.measure.Silences;
 import io.biplane.testbed.result.ChangesSeen;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.FaultWindow.Action;
@@ -63,6 +66,10 @@ final class StoryTest {
         LatencySummary usual = new LatencySummary(100, 0, 0, 2 * MS, 0, 2 * MS, 3 * MS, 0, 4 * MS);
         OperationTotal before =
                 new OperationTotal("main", "kv", "read", 100, 0, 0, 0, usual, usual);
+        List<Outage> outages = Silences.outages(operations, 20 * SECOND).stream()
+                .map(one ->
+                        new Outage("kv", one.fromNanos(), one.untilNanos(), List.of(), List.of()))
+                .toList();
         VariantResult variant = new VariantResult(
                 Variant.ONLY,
                 RunVerdict.PASSED,
@@ -78,7 +85,11 @@ final class StoryTest {
                 new VariantResult.Findings(checks, List.of(), List.of(), List.of(), List.of()),
                 new VariantResult.Course(
                         steps, lanes, series, List.of(), ChangesSeen.NONE, Map.of()),
-                new Details(operations, List.of(), MessageLog.NONE, Explanations.NONE));
+                new Details(
+                        operations,
+                        List.of(),
+                        MessageLog.NONE,
+                        new Explanations(List.of(), outages, List.of())));
         return Story.of(variant).stream()
                 .map(line -> line.voice().word() + ": " + line.text())
                 .toList();
@@ -146,7 +157,7 @@ final class StoryTest {
                         "cluster: meanwhile: 3 lease moves",
                         "cluster: no node may serve main.kv/1 for 3.00 s, until n3 does at 8.000 s",
                         "clients: kv: up to 3.00 s for a read (p99 before: 3.0 ms)",
-                        "clients: kv: no answer for 3.0 s, until 8.000 s",
+                        "clients: kv had no answer for 3.0 s from 5.0 s",
                         "clients: kv: 1 operation does not end ok (1 unknown), the last at 7.100 s");
     }
 

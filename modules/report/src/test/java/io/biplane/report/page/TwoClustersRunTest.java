@@ -3,6 +3,7 @@ package io.biplane.report.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.report.export.MetricsReport;
+import io.biplane.report.outline.Story;
 import io.biplane.report.picture.LanePicture;
 import io.biplane.report.picture.RatePicture;
 import io.biplane.report.picture.TimeAxis;

@@ -3,6 +3,7 @@ package io.biplane.report.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.report.delivered.WholeRun;
+import io.biplane.report.outline.Story;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.scenario.language.Overrides;

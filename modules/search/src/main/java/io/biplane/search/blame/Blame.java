@@ -1,16 +1,13 @@
 package io.biplane.search.blame;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-
+import io.biplane.report.export.JsonText;
 import io.biplane.runner.sweep.FailureClass;
 import io.biplane.runner.sweep.Moment;
 import io.biplane.runner.sweep.Share;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -121,47 +118,44 @@ public record Blame(
                 : "no moment stands out; " + change + ", which may be chance" + kept;
     }
 
-    public void write(JsonGenerator json) throws IOException {
-        json.writeStartObject();
-        json.writeBooleanField("clear", turn.isClear());
-        strings(json, "events", around.events());
-        json.writeStringField("failure", failure.toString());
-        json.writeNumberField("from_ns", turn.before().atNanos());
-        if (cutNanos.isPresent()) {
-            json.writeNumberField("futures_end_ns", cutNanos.get());
-        }
-        json.writeArrayFieldStart("moments");
-        for (Moment moment : moments) {
-            json.writeStartObject();
-            json.writeNumberField("at_ns", moment.atNanos());
-            json.writeNumberField("failed", moment.failed().count());
-            json.writeNumberField("high", moment.failed().high());
-            json.writeNumberField("low", moment.failed().low());
-            json.writeNumberField("tried", moment.failed().total());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        json.writeArrayFieldStart("other_failures");
-        for (Map.Entry<FailureClass, Integer> other : others.entrySet()) {
-            json.writeStartObject();
-            json.writeStringField("failure", other.getKey().toString());
-            json.writeNumberField("futures", other.getValue());
-            json.writeEndObject();
-        }
-        json.writeEndArray();
-        json.writeStringField("replay", replay);
-        strings(json, "troubles", around.troubles());
-        json.writeNumberField("until_ns", turn.after().atNanos());
-        json.writeStringField("verdict", verdict());
-        json.writeEndObject();
-    }
+    private record Json(
+            boolean clear,
+            List<String> events,
+            String failure,
+            long fromNanos,
+            Optional<Long> futuresEndNanos,
+            List<Tried> moments,
+            List<Other> otherFailures,
+            String replay,
+            List<String> troubles,
+            long untilNanos,
+            String verdict) {}
 
-    private static void strings(JsonGenerator json, String name, List<String> values)
-            throws IOException {
-        json.writeArrayFieldStart(name);
-        for (String value : values) {
-            json.writeString(value);
-        }
-        json.writeEndArray();
+    private record Tried(long atNanos, int failed, double high, double low, int tried) {}
+
+    private record Other(String failure, int futures) {}
+
+    public String json() {
+        return JsonText.of(new Json(
+                turn.isClear(),
+                around.events(),
+                failure.toString(),
+                turn.before().atNanos(),
+                cutNanos,
+                moments.stream()
+                        .map(one -> new Tried(
+                                one.atNanos(),
+                                one.failed().count(),
+                                one.failed().high(),
+                                one.failed().low(),
+                                one.failed().total()))
+                        .toList(),
+                others.entrySet().stream()
+                        .map(other -> new Other(other.getKey().toString(), other.getValue()))
+                        .toList(),
+                replay,
+                around.troubles(),
+                turn.after().atNanos(),
+                verdict()));
     }
 }

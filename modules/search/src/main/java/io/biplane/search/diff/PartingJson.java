@@ -1,51 +1,50 @@
 package io.biplane.search.diff;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-
 import io.biplane.report.console.TraceLine;
 import io.biplane.search.diff.Parting.Branch;
 import io.biplane.search.diff.Parting.Event;
 
-import java.io.IOException;
 import java.util.List;
 
 /** Tells programs where two runs part. Times are virtual nanoseconds since the run's zero. */
-public final class PartingJson {
-    private PartingJson() {}
+public record PartingJson(
+        long atNanos, List<Line> before, Side first, long sameEvents, Side second, String variant) {
+    record Side(
+            List<Line> causes,
+            List<Line> elsewhere,
+            String ending,
+            List<Line> events,
+            String name) {}
 
-    public static void write(JsonGenerator json, Parting parting) throws IOException {
-        json.writeStartObject();
-        json.writeNumberField("at_ns", parting.atNanos());
-        events(json, "before", parting.before());
-        branch(json, "first", parting.first());
-        json.writeNumberField("same_events", parting.sameCount());
-        branch(json, "second", parting.second());
-        json.writeStringField("variant", parting.label());
-        json.writeEndObject();
+    record Line(long atNanos, String host, String kind, long number, String text) {}
+
+    public static PartingJson of(Parting parting) {
+        return new PartingJson(
+                parting.atNanos(),
+                lines(parting.before()),
+                side(parting.first()),
+                parting.sameCount(),
+                side(parting.second()),
+                parting.label());
     }
 
-    private static void branch(JsonGenerator json, String name, Branch branch) throws IOException {
-        json.writeObjectFieldStart(name);
-        events(json, "causes", branch.causes());
-        events(json, "elsewhere", branch.elsewhere().stream().toList());
-        json.writeStringField("ending", branch.ending());
-        events(json, "events", branch.events());
-        json.writeStringField("name", branch.name());
-        json.writeEndObject();
+    private static Side side(Branch branch) {
+        return new Side(
+                lines(branch.causes()),
+                lines(branch.elsewhere().stream().toList()),
+                branch.ending(),
+                lines(branch.events()),
+                branch.name());
     }
 
-    private static void events(JsonGenerator json, String name, List<Event> events)
-            throws IOException {
-        json.writeArrayFieldStart(name);
-        for (Event event : events) {
-            json.writeStartObject();
-            json.writeNumberField("at_ns", event.atNanos());
-            json.writeStringField("host", event.event().host());
-            json.writeStringField("kind", TraceLine.word(event.event()));
-            json.writeNumberField("number", event.number());
-            json.writeStringField("text", TraceLine.content(event.event()));
-            json.writeEndObject();
-        }
-        json.writeEndArray();
+    private static List<Line> lines(List<Event> events) {
+        return events.stream()
+                .map(one -> new Line(
+                        one.atNanos(),
+                        one.event().host(),
+                        TraceLine.word(one.event()),
+                        one.number(),
+                        TraceLine.content(one.event())))
+                .toList();
     }
 }

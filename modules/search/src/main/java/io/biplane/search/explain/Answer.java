@@ -1,5 +1,6 @@
 package io.biplane.search.explain;
 
+import io.biplane.report.outline.Durations;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.detail.Explained;
 import io.biplane.testbed.detail.Explanations;
@@ -9,7 +10,6 @@ import io.biplane.testbed.result.Lane;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -34,7 +34,7 @@ public record Answer(List<String> troubles, List<Outage> outages, List<Explained
         if (instant.isPresent()) {
             long endedAt = variant.trace().endedAtNanos();
             if (Narrator.isBehind(instant.getAsLong(), endedAt)) {
-                String over = "the run is over, since " + seconds(endedAt);
+                String over = "the run is over, since " + Durations.exact(endedAt);
                 return new Answer(List.of(over), List.of(), List.of());
             }
             long at = Math.min(instant.getAsLong(), endedAt);
@@ -60,8 +60,8 @@ public record Answer(List<String> troubles, List<Outage> outages, List<Explained
                 long healed = step.healedNanos().orElse(Long.MAX_VALUE);
                 found.add(step.label()
                         + (at < healed
-                                ? " goes on, since " + seconds(step.fromNanos())
-                                : " is healed since " + seconds(healed)
+                                ? " goes on, since " + Durations.exact(step.fromNanos())
+                                : " is healed since " + Durations.exact(healed)
                                         + ", and a node that it has ended is not back yet"));
             }
         }
@@ -95,7 +95,7 @@ public record Answer(List<String> troubles, List<Outage> outages, List<Explained
                         : Optional.of("no node leads the Raft group of " + who);
             case DESCRIPTOR_LEASE ->
                 now.map(wait -> "schema changes wait for the descriptor lease of " + who
-                        + ", since " + seconds(wait.fromNanos()));
+                        + ", since " + Durations.exact(wait.fromNanos()));
             case CONNECTIONS, QUORUM -> Optional.empty();
             case BACKEND ->
                 now.map(state -> "the load balancer has marked " + who + " as " + since(state));
@@ -108,11 +108,6 @@ public record Answer(List<String> troubles, List<Outage> outages, List<Explained
 
     private static String since(Lane.Segment state) {
         String detail = state.detail().isEmpty() ? "" : " (" + state.detail() + ")";
-        return state.value() + detail + ", since " + seconds(state.fromNanos());
-    }
-
-    /** An instant of the run for people. */
-    static String seconds(long nanos) {
-        return String.format(Locale.ROOT, "%.3f s", nanos / 1e9);
+        return state.value() + detail + ", since " + Durations.exact(state.fromNanos());
     }
 }

@@ -1,5 +1,7 @@
 package io.biplane.search.explain;
 
+import io.biplane.report.outline.Account;
+import io.biplane.report.outline.Durations;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Explained;
@@ -44,6 +46,9 @@ public final class Narrator {
         Answer answer = Answer.of(variant, operation, instant);
         instant.ifPresent(nanos -> lines.addAll(troubles(nanos, answer)));
         answer.outages().forEach(this::outage);
+        if (operation.isEmpty() && instant.isEmpty()) {
+            lines.addAll(new Account(variant).lostQuorums());
+        }
         answer.operations().forEach(this::path);
         return List.copyOf(lines);
     }
@@ -55,7 +60,7 @@ public final class Narrator {
 
     private static List<String> troubles(long atNanos, Answer answer) {
         List<String> troubles = new ArrayList<>();
-        troubles.add("At " + Answer.seconds(atNanos) + ":");
+        troubles.add("At " + Durations.exact(atNanos) + ":");
         answer.troubles().forEach(trouble -> troubles.add("  " + trouble));
         if (answer.troubles().isEmpty()) {
             troubles.add("  every node is live, and every range has a leader and a leaseholder");
@@ -64,16 +69,14 @@ public final class Narrator {
     }
 
     private void outage(Outage outage) {
-        lines.add(outage.load() + ": no operation ended ok from "
-                + Answer.seconds(outage.fromNanos()) + " to "
-                + (outage.untilNanos() < variant.trace().endedAtNanos() ? "" : "the run's end at ")
-                + Answer.seconds(outage.untilNanos()));
+        lines.add(new Account(variant).words(outage) + " (" + Durations.exact(outage.fromNanos())
+                + " to " + Durations.exact(outage.untilNanos()) + ")");
         why(outage.chain());
     }
 
     private void why(List<Cause> chain) {
         if (!chain.isEmpty()) {
-            lines.add("  Why: " + Cause.words(chain) + ".");
+            lines.add("  " + Account.why(chain));
         }
     }
 
@@ -86,7 +89,7 @@ public final class Narrator {
                 ? ""
                 : "slowest of " + operation.load() + " " + explained.phase() + ": ";
         lines.add(which + "a " + operation.operation() + " of " + path.client() + ", due at "
-                + Answer.seconds(operation.dueAtNanos()) + ", took "
+                + Durations.exact(operation.dueAtNanos()) + ", took "
                 + length(operation.responseNanos())
                 + ending(path) + (path.line() > 0 ? " (line " + path.line() + ")" : ""));
         steps(path);

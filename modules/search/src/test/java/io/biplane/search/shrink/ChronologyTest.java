@@ -66,7 +66,8 @@ class ChronologyTest {
                 .containsSubsequence(
                         "0.300s  n1 is started",
                         " is given up, never sent",
-                        " to the run's end at 2.500 s")
+                        " to the run's end (",
+                        " to 2.500 s)")
                 .doesNotContain("unknown", "clients-kv is started");
     }
 

@@ -31,4 +31,9 @@ public record Outage(
                 : String.join(", ", names.subList(0, NAMES_MAX - 1)) + " and "
                         + (names.size() - NAMES_MAX + 1) + " more ranges";
     }
+
+    /** Its length. */
+    public long nanos() {
+        return untilNanos - fromNanos;
+    }
 }

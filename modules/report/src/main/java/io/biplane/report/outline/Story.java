@@ -1,13 +1,10 @@
-package io.biplane.report.page;
+package io.biplane.report.outline;
 
-import io.biplane.report.picture.ClientOutages;
-import io.biplane.report.picture.TimeAxis;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.cluster.SimClusters;
-import io.biplane.testbed.detail.Cause;
+import io.biplane.testbed.detail.Outage;
 import io.biplane.testbed.detail.RawSample;
-import io.biplane.testbed.measure.Silences.Silence;
 import io.biplane.testbed.observe.RunRecorder;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Lane;
@@ -28,7 +25,7 @@ import java.util.TreeMap;
  * lost and found again, what the clients felt. Only what stands out is told; everything is in the
  * pictures.
  */
-final class Story {
+public final class Story {
     /**
      * Time without a holder that is worth a sentence. Our choice: ten times what a planned move
      * takes.
@@ -63,7 +60,7 @@ final class Story {
     private final List<RawSample> told = new ArrayList<>();
 
     /** Whose sentence it is. */
-    enum Voice {
+    public enum Voice {
         TIMELINE("timeline"),
         CLUSTER("cluster"),
         CLIENT("clients");
@@ -74,13 +71,13 @@ final class Story {
             this.word = word;
         }
 
-        String word() {
+        public String word() {
             return word;
         }
     }
 
     /** One sentence, with the instant it begins at. */
-    record Line(long atNanos, Voice voice, String text) {}
+    public record Line(long atNanos, Voice voice, String text) {}
 
     private Story(VariantResult variant) {
         this.variant = variant;
@@ -91,11 +88,12 @@ final class Story {
                         clusters.put(total.load(), SimClusters.nameIn(total.virtualCluster())));
     }
 
-    static List<Line> of(VariantResult variant) {
+    public static List<Line> of(VariantResult variant) {
         Story story = new Story(variant);
         story.steps();
         story.gaps(Lane.Kind.LEASE, "no node may serve");
         story.gaps(Lane.Kind.LEADER, "no node leads the Raft group of");
+        story.lines.addAll(LostQuorums.of(variant));
         story.selfEnded();
         story.descriptorLeases();
         story.clients();
@@ -130,12 +128,13 @@ final class Story {
     /** A fault that ends processes is over when they serve again, long after they are started. */
     private String lasted(FaultWindow step) {
         Optional<String> whole = step.untilNanos().isPresent()
-                ? Optional.of(length(endOf(step) - step.fromNanos()))
+                ? Optional.of(Durations.length(endOf(step) - step.fromNanos()))
                 : Optional.empty();
         if (step.healedNanos().isEmpty()) {
             return whole.map(length -> ", over after " + length).orElse(", until the end");
         }
-        return ", healed after " + length(step.healedNanos().getAsLong() - step.fromNanos())
+        return ", healed after "
+                + Durations.length(step.healedNanos().getAsLong() - step.fromNanos())
                 + whole.map(length -> "; its nodes then start up, and serve again " + length
                                 + " after the fault began")
                         .orElse("; a node is not back by the end");
@@ -216,7 +215,7 @@ final class Story {
                 usualNanos = usual;
             }
         }
-        String usually = length(usualNanos);
+        String usually = Durations.length(usualNanos);
         if (worst.isEmpty() || told.contains(worst.get())) {
             return;
         }
@@ -224,7 +223,7 @@ final class Story {
         worst.ifPresent(sample -> say(
                 step.fromNanos(),
                 Voice.CLIENT,
-                sample.load() + ": up to " + length(sample.responseNanos()) + " for a "
+                sample.load() + ": up to " + Durations.length(sample.responseNanos()) + " for a "
                         + sample.operation() + " (p99 before: " + usually
                         + ")"));
     }
@@ -327,7 +326,7 @@ final class Story {
                                     + ") and stays down "
                                     + (isBack
                                             ? "until it is started again at "
-                                                    + TimeAxis.seconds(segment.untilNanos())
+                                                    + Durations.exact(segment.untilNanos())
                                             : "to the end of the run"));
                 }
             }
@@ -347,7 +346,7 @@ final class Story {
     }
 
     private String until(Lane.Segment wait) {
-        String at = TimeAxis.seconds(wait.untilNanos());
+        String at = Durations.exact(wait.untilNanos());
         if (!wait.detail().isEmpty()) {
             return "until " + at + ": it " + wait.detail();
         }
@@ -407,19 +406,21 @@ final class Story {
                 .orElseThrow();
         String who = named.next().isEmpty()
                 ? ", to the end of the run"
-                : ", until " + named.next() + " does at " + TimeAxis.seconds(named.untilNanos());
+                : ", until " + named.next() + " does at " + Durations.exact(named.untilNanos());
         int count = together.size() - 1;
         String others = together.stream()
                 .filter(gap -> !gap.equals(named))
                 .max(Comparator.comparingLong(Gap::nanos))
                 .map(gap -> count == 1
-                        ? "; likewise " + gap.subject() + " for " + length(gap.nanos())
-                        : "; likewise " + count + " other ranges, for up to " + length(gap.nanos()))
+                        ? "; likewise " + gap.subject() + " for " + Durations.length(gap.nanos())
+                        : "; likewise " + count + " other ranges, for up to "
+                                + Durations.length(gap.nanos()))
                 .orElse("");
         say(
                 named.fromNanos(),
                 Voice.CLUSTER,
-                nobody + " " + named.subject() + " for " + length(named.nanos()) + who + others);
+                nobody + " " + named.subject() + " for " + Durations.length(named.nanos()) + who
+                        + others);
     }
 
     private boolean isAwaited(Gap gap) {
@@ -437,18 +438,15 @@ final class Story {
     }
 
     private void clients() {
+        Account account = new Account(variant);
+        account.outages()
+                .forEach(outage ->
+                        say(begin(variant, outage), Voice.CLIENT, account.explained(outage)));
         Map<String, List<RawSample>> byLoad = new TreeMap<>();
         for (RawSample sample : variant.details().operations()) {
             byLoad.computeIfAbsent(sample.load(), load -> new ArrayList<>()).add(sample);
         }
         byLoad.forEach((load, samples) -> {
-            for (Silence silence : ClientOutages.of(variant, load, "")) {
-                say(
-                        begin(variant, silence),
-                        Voice.CLIENT,
-                        load + ": " + ClientOutages.words(silence) + ", until "
-                                + TimeAxis.seconds(silence.untilNanos()) + why(load, silence));
-            }
             samples.stream()
                     .filter(sample -> sample.ending() == RawSample.Ending.OK)
                     .max(Comparator.comparingLong(RawSample::responseNanos))
@@ -458,7 +456,7 @@ final class Story {
                             slowest.dueAtNanos(),
                             Voice.CLIENT,
                             load + ": the slowest successful operation, a " + slowest.operation()
-                                    + ", takes " + length(slowest.responseNanos())));
+                                    + ", takes " + Durations.length(slowest.responseNanos())));
             errors(load, samples);
         });
     }
@@ -467,26 +465,13 @@ final class Story {
      * A silence begins with the last answer; the step that caused it comes a moment later, and is
      * told first.
      */
-    static long begin(VariantResult variant, Silence silence) {
+    public static long begin(VariantResult variant, Outage outage) {
         return variant.changingSteps().stream()
                 .mapToLong(FaultWindow::fromNanos)
                 .filter(at ->
-                        at >= silence.fromNanos() && at - silence.fromNanos() < BEFORE_STEP_NANOS)
+                        at >= outage.fromNanos() && at - outage.fromNanos() < BEFORE_STEP_NANOS)
                 .findFirst()
-                .orElse(silence.fromNanos());
-    }
-
-    /** What the run found out about an outage; empty when it did not. */
-    private String why(String load, Silence silence) {
-        return variant.details().explanations().outages().stream()
-                .filter(outage -> outage.load().equals(load)
-                        && outage.ranges().isEmpty() == silence.ranges().isEmpty()
-                        && outage.fromNanos() < silence.untilNanos()
-                        && outage.untilNanos() > silence.fromNanos()
-                        && !outage.chain().isEmpty())
-                .findFirst()
-                .map(outage -> ": " + Cause.words(outage.chain()))
-                .orElse("");
+                .orElse(outage.fromNanos());
     }
 
     private void errors(String load, List<RawSample> samples) {
@@ -509,15 +494,7 @@ final class Story {
                             + " unknown), the last "
                             + (last.doneAtNanos() > variant.trace().endedAtNanos()
                                     ? "without an answer when the run ends"
-                                    : "at " + TimeAxis.seconds(last.doneAtNanos())));
+                                    : "at " + Durations.exact(last.doneAtNanos())));
         }
-    }
-
-    /** A length of time with the unit that suits it. */
-    static String length(long nanos) {
-        return nanos >= 1_000_000_000L
-                ? String.format(Locale.ROOT, "%.2f s", nanos / 1e9)
-                : String.format(
-                        Locale.ROOT, nanos < 10_000_000L ? "%.1f ms" : "%.0f ms", nanos / 1e6);
     }
 }

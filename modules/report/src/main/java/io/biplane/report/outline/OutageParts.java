@@ -1,12 +1,10 @@
-package io.biplane.report.page;
+package io.biplane.report.outline;
 
 import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.detail.Outage;
 import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.StreamCourse;
-
-import org.jspecify.annotations.NullMarked;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,9 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Splits an outage into consecutive parts that add up to it. */
-@NullMarked
-final class OutageParts {
-    record Part(String name, long nanos) {}
+public final class OutageParts {
+    public record Part(String name, long nanos) {}
 
     /** The end of a part. */
     private record Milestone(String name, long atNanos) {}
@@ -26,7 +23,7 @@ final class OutageParts {
     private OutageParts() {}
 
     /** Empty unless a failover, a restore or a new lease ended the outage. */
-    static List<Part> of(VariantResult variant, Outage outage) {
+    public static List<Part> of(VariantResult variant, Outage outage) {
         List<Milestone> milestones = Stream.concat(
                         variant.course().streams().stream()
                                 .flatMap(stream -> stream.failovers().stream())
