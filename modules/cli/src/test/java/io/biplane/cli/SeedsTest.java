@@ -79,7 +79,7 @@ class SeedsTest {
         assertThat(many.out())
                 .containsSubsequence(
                         "         1  PASSED", "         2  PASSED", "         4  FAILED")
-                .contains("PASSED              2 of 3")
+                .containsPattern("PASSED +2 of 3")
                 .contains("failed with 1 of 3", "worst   seed 4, FAILED", "small.yaml --seed 4")
                 .contains("store/latest/summary.html")
                 .containsOnlyOnce("::error")
@@ -125,7 +125,8 @@ class SeedsTest {
         assertThat(session.run(command.toArray(String[]::new))).isEqualTo(70);
         assertThat(session.out())
                 .contains("2  CRASHED        1.500000s of the set-up, event 77: two leaders")
-                .contains("CRASHED             1 of 3", "worst   seed 2, CRASHED")
+                .containsPattern("CRASHED +1 of 3")
+                .contains("worst   seed 2, CRASHED")
                 .containsPattern("STOPPED.*\n.* IllegalStateException in .*   seed 2\n")
                 // The gravest first: a code host shows few.
                 .containsSubsequence(
@@ -138,7 +139,6 @@ class SeedsTest {
 
     @Test
     void when_theUserInterrupts_then_whatWasFinishedIsReported() throws Exception {
-        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
         Session session = session();
         List<Long> begun = new ArrayList<>();
         session.with((request, observer) -> {
@@ -146,7 +146,7 @@ class SeedsTest {
             if (begun.size() == 3) {
                 session.interruption().signal();
             }
-            return real.run(request, observer);
+            return Canned.PASSING.run(request, observer);
         });
         assertThat(session.run("run", scenario().toString(), "--seeds", "1..200", "--jobs", "1"))
                 .isEqualTo(130);
@@ -156,29 +156,12 @@ class SeedsTest {
         assertThat(folder.resolve("store/latest/summary.html"))
                 .content()
                 .contains("interrupted, 200 were wanted");
-    }
-
-    @Test
-    void when_allThatWasFinishedHasPassed_then_theStoreListsAnInterruption() throws Exception {
-        Path calm = Files.writeString(
-                folder.resolve("calm.yaml"),
-                "scenario: calm\nhorizon: 1s\nclusters: { e: { nodes: 1, storage: heap } }\n");
-        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
-        Session session = session();
-        session.with((request, observer) -> {
-            if (request.header().first().seed() == 2) {
-                session.interruption().signal();
-            }
-            return real.run(request, observer);
-        });
-        assertThat(session.run("run", calm.toString(), "--seeds", "1..9", "--jobs", "1"))
-                .isEqualTo(130);
         assertThat(folder.resolve("store/index.html")).content().contains(">INTERRUPTED<");
     }
 
     @Test
     void when_jsonIsWanted_then_standardOutputIsTheSummaryAndNothingElse() throws Exception {
-        Session json = session();
+        Session json = session().with(Canned.PASSING);
         assertThat(json.run("run", scenario().toString(), "--seeds", "2", "--format", "json"))
                 .isEqualTo(0);
         assertThat(json.out())

@@ -406,6 +406,7 @@ class SwarmMishapsTest {
                         quick,
                         slow,
                         "--seeds=1..2",
+                        "--repeat=0",
                         "--seed-budget=1s",
                         "--floor=runs=2"))
                 .contains("runs: 0 of " + slow + " came to a verdict, 1 of each file have to");
@@ -526,7 +527,8 @@ class SwarmMishapsTest {
             throws IOException {
         String file = file("tiny.yaml", TINY);
         assertThat(told(interruptedAt(4), 130, file, "--seeds=1..4"))
-                .contains("continue with --resume");
+                .contains("continue with --resume", "INTERRUPTED  3 of 4 runs");
+        assertThat(current().resolve("results.jsonl")).content().hasLineCount(3);
         assertThat(current().resolve("junit.xml")).content().contains("interrupted: after 3 of 4");
         Path journal = current().resolve("journal.jsonl");
         List<String> lines = new ArrayList<>(Files.readAllLines(journal));
@@ -540,6 +542,7 @@ class SwarmMishapsTest {
                         0,
                         file,
                         "--seeds=1..4",
+                        "--repeat=0",
                         "--resume=" + current()))
                 .contains("journal.jsonl:3 is damaged", "HELD  4 of 4 runs");
         assertThat(made).containsExactly(2L, 4L);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.base.random.SimRandom;
 import io.biplane.runner.api.RunRequest;
 import io.biplane.runner.api.RunResult;
-import io.biplane.runner.api.RunVerdict;
 import io.biplane.runner.api.ScenarioEngine;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.result.ChangesSeen;
@@ -281,26 +280,19 @@ class SwarmTest {
     }
 
     /**
-     * Nothing is simulated but one run, whose result is that of all; new things are rare, and come
-     * from few seeds.
+     * Nothing is simulated; new things are rare, and come from few seeds.
      *
      * @param made what was run, by seed
      */
     private ScenarioEngine quick(Map<Long, String> made) throws Exception {
         scenario("20s");
-        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
-        List<RunResult> one = new ArrayList<>();
-        session("x")
-                .with((request, observer) -> {
-                    one.add(real.run(request, observer));
-                    return one.get(0);
-                })
-                .run("run", folder.resolve("small.yaml").toString(), "--swarm");
-        assertThat(one.get(0).verdict()).isEqualTo(RunVerdict.PASSED);
         return (request, observer) -> {
             long seed = request.header().first().seed();
             made.put(seed, request.header().scenarios().toString());
-            return reaching(one.get(0), request, "state.s" + Long.numberOfTrailingZeros(seed));
+            RunResult result = Canned.PASSING.run(request, observer);
+            return result.variants().isEmpty()
+                    ? result
+                    : reaching(result, request, "state.s" + Long.numberOfTrailingZeros(seed));
         };
     }
 
@@ -381,6 +373,8 @@ class SwarmTest {
         Session failing = session("a").with((request, observer) -> {
             RunResult result = quick.run(request, observer);
             if (request.header().first().seed() == 3) {
+                // A file that has changed is not run again, which spares a process.
+                assertThat(Path.of(file).toFile().delete()).isTrue();
                 throw new IllegalStateException("planted");
             }
             return result;
@@ -393,6 +387,7 @@ class SwarmTest {
                 .doesNotStartWith("3\tx\t")
                 .endsWith("\t17,402,9@0.5s\n");
 
+        scenario("20s");
         assertThat(run(session("a").with(quick), "--seeds", "1..3")).isZero();
         assertThat(corpus).as("it has held").isEmptyFile();
     }
@@ -514,10 +509,9 @@ class SwarmTest {
 
         // The clock says that the budget ends while the third seed runs.
         long[] now = {0};
-        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
         Session late = session("b").with(() -> now[0]).with((request, observer) -> {
             now[0] += 25_000_000_000L;
-            return real.run(request, observer);
+            return Canned.PASSING.run(request, observer);
         });
         outlastingItsOutage("lease_acquired");
         assertThat(run(late, "--seeds", "1..9", "--jobs", "1", "--gate", "--budget", "1m"))
@@ -613,22 +607,31 @@ class SwarmTest {
         assertThat(folder.resolve("e/latest/summary.html")).content().contains("during kill");
     }
 
+    /** Without room for its report, no other process is started. */
     @Test
-    void a_failure_whose_report_has_no_room_is_told_all_the_same() throws Exception {
-        scenario("1ms");
+    void a_failure_names_its_file_and_what_else_broke_though_its_report_has_no_room()
+            throws Exception {
+        Path other = Files.move(scenario("1ms, kv.write.max: < 1us"), folder.resolve("other.yaml"));
+        scenario("1m");
         ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
         Session session = session("a").with((request, observer) -> {
             try {
-                Files.createFile(folder.resolve("a/current/failures"));
+                Files.writeString(folder.resolve("a/current/failures"), "");
             } catch (IOException unexpected) {
                 throw new UncheckedIOException(unexpected);
             }
             return real.run(request, observer);
         });
-        assertThat(run(session, "--seeds", "2")).isEqualTo(1);
+        assertThat(run(session, other.toString(), "--seeds", "1")).isEqualTo(1);
         assertThat(session.out())
-                .contains("seed 2  kv.unavailable < 1ms  (not run in a fresh process)");
-        assertThat(session.err()).contains("no report of seed 2 in ");
+                .contains("seed 1  kv.unavailable < 1ms  (not run in a fresh process)")
+                .containsSubsequence("other: 1 run, seed 1", "also failed, in 1: kv.write.max");
+        assertThat(session.err()).contains("no report of seed 1 in ");
+        Map<String, String> files = files("a");
+        assertThat(files.get("summary.html"))
+                .contains("other: kv.unavailable", "also failed, in 1: kv.write.max");
+        assertThat(files.get("summary.json")).containsPattern("\"kv.write.max < 1us\" ?: 1");
+        assertThat(files.get("junit.xml")).contains("; kv.write.max");
     }
 
     @Test
@@ -735,24 +738,6 @@ class SwarmTest {
                         "faults: kill took effect 0 times, the minimum is 1",
                         "operations: 0 were acknowledged, 1 have to be",
                         "served: no run came to its end");
-    }
-
-    @Test
-    void an_interruption_keeps_what_was_found() throws Exception {
-        scenario("20s");
-        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
-        List<Long> begun = new ArrayList<>();
-        Session session = session("a");
-        session.with((request, observer) -> {
-            begun.add(request.header().first().seed());
-            if (begun.size() == 2) {
-                session.interruption().signal();
-            }
-            return real.run(request, observer);
-        });
-        assertThat(run(session, "--seeds", "1..9", "--jobs", "1")).isEqualTo(130);
-        assertThat(session.out()).contains("INTERRUPTED  1 of 9 runs");
-        assertThat(files("a").get("results.jsonl")).hasLineCount(1);
     }
 
     @Test
@@ -933,17 +918,6 @@ class SwarmTest {
     }
 
     @Test
-    @Tag("slow")
-    void of_several_files_a_failure_names_its_own() throws Exception {
-        Path other = Files.move(scenario("1ms"), folder.resolve("other.yaml"));
-        scenario("1m");
-        Session session = session("a");
-        assertThat(run(session, other.toString(), "--seeds", "1")).isEqualTo(1);
-        assertThat(session.out()).contains("other: 1 run, seed 1");
-        assertThat(files("a").get("summary.html")).contains("other: kv.unavailable");
-    }
-
-    @Test
     void a_kill_of_two_nodes_is_not_over_when_one_is_back() throws Exception {
         Files.writeString(folder.resolve("small.yaml"), """
                 scenario: one of two comes back
@@ -987,20 +961,5 @@ class SwarmTest {
         assertThat(run(beside, "--seeds", "1", "--from", "still:2", "--floor=faults=1"))
                 .isEqualTo(3);
         assertThat(beside.out()).contains("step across fired with no seed", "leaves it out");
-    }
-
-    @Test
-    @Tag("slow")
-    void what_is_broken_beside_the_worst_is_told_under_it() throws Exception {
-        scenario("1ms, kv.write.max: < 1us");
-        Session one = session("a");
-        assertThat(run(one, "--seeds", "1..1", "--jobs", "1")).isEqualTo(1);
-
-        assertThat(one.out())
-                .containsSubsequence("kv.unavailable < 1ms", "also failed, in 1: kv.write.max");
-        Map<String, String> files = files("a");
-        assertThat(files.get("summary.html")).contains("also failed, in 1: kv.write.max");
-        assertThat(files.get("summary.json")).containsPattern("\"kv.write.max < 1us\" ?: 1");
-        assertThat(files.get("junit.xml")).contains("; kv.write.max");
     }
 }

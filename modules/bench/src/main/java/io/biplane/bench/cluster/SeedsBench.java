@@ -4,22 +4,33 @@ import com.sun.management.OperatingSystemMXBean;
 
 import io.biplane.bench.figure.Figure;
 import io.biplane.bench.figure.Figures;
+import io.biplane.report.console.LiveConsole;
+import io.biplane.report.console.RunsConsole;
+import io.biplane.report.console.Style;
 import io.biplane.report.sweep.SweepFiles;
 import io.biplane.runner.BiplaneEngine;
 import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.api.RunObserver;
 import io.biplane.runner.api.RunRequest;
+import io.biplane.runner.swarm.Swarm;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.search.process.CliEnvironment;
+import io.biplane.search.process.Interruption;
+import io.biplane.search.process.Timings;
 import io.biplane.search.seeds.SeedList;
-import io.biplane.search.seeds.Sweeper;
+import io.biplane.search.swarm.Driver;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * What {@code run --seeds} costs beside the engine alone, in one warm process: CPU time of the
@@ -86,10 +97,29 @@ public final class SeedsBench {
 
     /** CPU seconds of the same as the command does it, statistics and files included. */
     private static double sweep(ScenarioFile scenario, SeedList seeds, Path folder)
-            throws IOException, InvalidScenario {
+            throws IOException {
         long before = PROCESS.getProcessCpuTime();
-        Sweeper sweeper = new Sweeper(new BiplaneEngine(), JOBS, () -> false);
-        SweepFiles.write(sweeper.run(seeds, seed -> header(scenario, seed), run -> {}), folder);
+        CliEnvironment environment = new CliEnvironment(
+                InputStream.nullInputStream(),
+                System.out,
+                System.err,
+                new TreeMap<>(),
+                new Interruption(),
+                Instant::now,
+                System::nanoTime,
+                BiplaneEngine::new,
+                new Timings(System::nanoTime, () -> 0));
+        RunsConsole quiet = new RunsConsole(
+                System.out,
+                System.err,
+                new LiveConsole.Options(
+                        new Style(false, false), false, false, false, Optional.empty()));
+        Swarm results = new Driver(
+                        List.of(new Driver.Source(scenario, List.of(), List.of(), false)),
+                        seeds,
+                        new Driver.Means(environment, quiet, JOBS, Optional.empty()))
+                .runAll(_ -> {});
+        SweepFiles.write(results.asRun(results.files().getFirst()), folder);
         return (PROCESS.getProcessCpuTime() - before) / 1e9;
     }
 }

@@ -5,7 +5,7 @@ import io.biplane.cli.flags.HelpFlag;
 import io.biplane.cli.flags.Problems;
 import io.biplane.cli.flags.RunFlags;
 import io.biplane.cli.flags.ScenarioFlags;
-import io.biplane.cli.seeds.SweepRunner;
+import io.biplane.cli.sweep.SweepRunner;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.search.process.CliEnvironment;

@@ -94,7 +94,7 @@ public final class RunFlags {
     }
 
     public Path store(CliEnvironment environment) {
-        return out.orElseGet(() -> Path.of(environment.variable("BIPLANE_OUT").orElse("store")));
+        return environment.store(out);
     }
 
     public boolean isJson() {

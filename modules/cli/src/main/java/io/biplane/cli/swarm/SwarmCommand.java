@@ -15,6 +15,7 @@ import io.biplane.search.process.CommandFailure;
 import io.biplane.search.process.ExitCode;
 import io.biplane.search.process.Timings;
 import io.biplane.search.seeds.SeedList;
+import io.biplane.search.swarm.Driver;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,8 +41,6 @@ public final class SwarmCommand implements Callable<Integer> {
 
     /** What seeds draw is checked beforehand in one such part of a budget. Our choice. */
     private static final int CHECK_SHARE = 50;
-    /** So many seeds of each file are checked whatever the budget. Our choice. */
-    private static final int CHECKED_MIN = 64;
 
     private final CliEnvironment environment;
 
@@ -105,8 +104,11 @@ public final class SwarmCommand implements Callable<Integer> {
         for (Path file : distinct(files)) {
             try {
                 ScenarioFile scenario = scenarioFlags.load(file, environment);
-                checkDraws(
-                        scenario.swarming(), seeds, startedAt + flags.budgetNanos() / CHECK_SHARE);
+                Driver.checkDraws(
+                        scenario.swarming(),
+                        seeds,
+                        startedAt + flags.budgetNanos() / CHECK_SHARE,
+                        environment);
                 scenarios.add(scenario);
             } catch (InvalidScenario invalid) {
                 problems.add(invalid.problems(), file, files.size() == 1);
@@ -118,8 +120,9 @@ public final class SwarmCommand implements Callable<Integer> {
         scenarios.forEach(scenario -> Problems.printNotes(scenario, environment));
         Problems.tellWhatSwarmsLeaveOut(scenarios, environment);
         Changes changes = new Changes(with(scenarioFlags.again()), with(scenarioFlags.arguments()));
-        return new SwarmRunner(environment, flags, consoleFlags, changes)
-                .run(scenarios, seeds, startedAt)
+        return new SwarmRunner(
+                        environment, flags, consoleFlags, changes, scenarios, seeds, startedAt)
+                .run()
                 .number();
     }
 
@@ -149,24 +152,6 @@ public final class SwarmCommand implements Callable<Integer> {
 
     private static List<String> with(List<String> flags) {
         return Stream.concat(flags.stream(), Stream.of(FLAG)).toList();
-    }
-
-    /** Seeds that are left when the time for it is over are checked when they run, if they do. */
-    private void checkDraws(ScenarioFile file, SeedList seeds, long untilNanos)
-            throws InvalidScenario {
-        int checked = 0;
-        for (long seed : seeds.seeds()) {
-            if (++checked > CHECKED_MIN && environment.nanos().getAsLong() > untilNanos) {
-                return;
-            }
-            try {
-                file.scenarios(seed);
-            } catch (InvalidScenario drawn) {
-                environment.tell(file.file() + " with seed " + seed
-                        + " chooses an impossible value; nothing was run");
-                throw drawn;
-            }
-        }
     }
 
     /** What a swarm has come to. */

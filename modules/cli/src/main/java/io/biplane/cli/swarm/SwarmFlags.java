@@ -2,9 +2,8 @@ package io.biplane.cli.swarm;
 
 import io.biplane.cli.flags.BudgetText;
 import io.biplane.cli.flags.ConsoleFlags;
+import io.biplane.cli.flags.ManyRunsFlags;
 import io.biplane.cli.flags.ScenarioFlags;
-import io.biplane.clustered.system.HostPort;
-import io.biplane.report.console.LiveConsole;
 import io.biplane.report.console.SwarmConsole;
 import io.biplane.runner.swarm.Floors;
 import io.biplane.runner.swarm.Swarm;
@@ -13,8 +12,8 @@ import io.biplane.search.process.CliEnvironment;
 import io.biplane.search.process.CommandFailure;
 import io.biplane.search.seeds.SeedList;
 import io.biplane.search.swarm.ClassBudget;
-import io.biplane.search.swarm.Visitors;
 
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.nio.file.Path;
@@ -39,13 +38,8 @@ final class SwarmFlags {
             description = "Seeds to run each file with. Default: 1..100.")
     private String seeds;
 
-    @Option(
-            names = "--jobs",
-            paramLabel = "N",
-            description =
-                    "Number of parallel runs; it does not affect results. With --bind, 0 leaves"
-                            + " all runs to workers. Default: the number of processors.")
-    private Optional<Integer> jobs = Optional.empty();
+    @Mixin
+    private ManyRunsFlags many;
 
     @Option(
             names = "--budget",
@@ -115,15 +109,6 @@ final class SwarmFlags {
     private Map<String, String> floors = new LinkedHashMap<>();
 
     @Option(
-            names = "--bind",
-            paramLabel = "HOST:PORT",
-            description =
-                    "Listen on this address for workers ('biplane worker --join'). Port 0 picks a"
-                            + " free port. Anyone who can reach it can submit results, so use a trusted"
-                            + " network.")
-    private Optional<String> bind = Optional.empty();
-
-    @Option(
             names = "--resume",
             paramLabel = "FOLDER",
             description = "Continue an interrupted or killed swarm, such as store/current. Give the"
@@ -131,36 +116,16 @@ final class SwarmFlags {
     private Optional<Path> resume = Optional.empty();
 
     @Option(
-            names = {"-o", "--out"},
-            paramLabel = "DIR",
-            description = "Folder for results. Default: BIPLANE_OUT, or store.")
-    private Optional<Path> out = Optional.empty();
-
-    @Option(
             names = {"-q", "--quiet"},
             description = "Print only the summary and the verdict, without rows or progress.")
     private boolean quiet;
 
     SeedList seeds() {
-        try {
-            return SeedList.parse(seeds);
-        } catch (IllegalArgumentException wrong) {
-            throw CommandFailure.usage("--seeds: " + wrong.getMessage());
-        }
+        return SeedList.ofFlag(seeds);
     }
 
-    int jobs(int runs) {
-        int most = jobs.orElseGet(() -> Runtime.getRuntime().availableProcessors());
-        if (most < 1 && (most < 0 || bind.isEmpty())) {
-            throw CommandFailure.usage("--jobs has to be 1 or more, is " + most
-                    + (most == 0 ? "; 0 is for a swarm with --bind" : ""));
-        }
-        return Math.min(most, runs);
-    }
-
-    /** Where workers may join; empty when this process makes all runs. */
-    Optional<HostPort> bind() {
-        return bind.map(Visitors::address);
+    ManyRunsFlags many() {
+        return many;
     }
 
     /** Whether later runs are made of what earlier ones have reached. */
@@ -212,7 +177,6 @@ final class SwarmFlags {
     void check() {
         repeatEvery();
         classBudget();
-        bind();
     }
 
     /** Runs that may be broken in one way; without a budget all. */
@@ -293,18 +257,10 @@ final class SwarmFlags {
         return Long.parseLong(text);
     }
 
-    Path store(CliEnvironment environment) {
-        return out.orElseGet(() -> Path.of(environment.variable("BIPLANE_OUT").orElse("store")));
-    }
-
     SwarmConsole console(CliEnvironment environment, ConsoleFlags consoleFlags) {
-        boolean isMoving = environment.isTerminal(2) && !environment.isBuildServer() && !quiet;
-        LiveConsole.Options options = new LiveConsole.Options(
-                consoleFlags.style(environment),
-                !quiet,
-                false,
-                false,
-                isMoving ? Optional.of(environment.err()) : Optional.empty());
-        return new SwarmConsole(environment.out(), environment.err(), options);
+        return new SwarmConsole(
+                environment.out(),
+                environment.err(),
+                ManyRunsFlags.console(environment, consoleFlags.style(environment), quiet));
     }
 }

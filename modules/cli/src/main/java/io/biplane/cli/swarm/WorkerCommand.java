@@ -76,8 +76,7 @@ public final class WorkerCommand implements Callable<Integer> {
                 address("--bind", () -> HostPort.parseWithAnyPort(bind)),
                 BuildId.running(),
                 slots,
-                out.orElseGet(() -> Path.of(environment.variable("BIPLANE_OUT").orElse("store")))
-                        .resolve("worker"));
+                environment.store(out).resolve("worker"));
         if (settings.coordinator().port() == 0) {
             throw CommandFailure.usage("--join needs the port that the swarm printed, not 0");
         }

@@ -2,21 +2,21 @@ package io.biplane.cli.sweep;
 
 import io.biplane.cli.flags.ConsoleFlags;
 import io.biplane.cli.flags.HelpFlag;
-import io.biplane.cli.flags.Jobs;
+import io.biplane.cli.flags.ManyRunsFlags;
 import io.biplane.cli.flags.Problems;
 import io.biplane.cli.flags.RunFlags;
 import io.biplane.cli.flags.ScenarioFlags;
-import io.biplane.report.console.ValueSweepConsole;
+import io.biplane.report.console.SweepConsole;
 import io.biplane.report.sweep.ValueSweepFiles;
+import io.biplane.runner.swarm.Swarm;
 import io.biplane.runner.sweep.ValueSweep;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.search.process.CliEnvironment;
 import io.biplane.search.process.CommandFailure;
 import io.biplane.search.process.ExitCode;
-import io.biplane.search.process.Interruption;
 import io.biplane.search.seeds.SeedList;
-import io.biplane.search.store.RunFolder;
+import io.biplane.search.swarm.Driver;
 import io.biplane.search.swarm.Visitors;
 import io.biplane.sql.parse.Secrets;
 
@@ -25,12 +25,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 
 /** {@code biplane sweep}: runs a scenario with each of several values of one key. */
 @Command(
@@ -61,26 +62,8 @@ public final class SweepCommand implements Callable<Integer> {
             description = "Seeds to run with each value. Default: 1..5.")
     private String seeds = "1..5";
 
-    @Option(
-            names = "--jobs",
-            paramLabel = "N",
-            description =
-                    "Number of parallel runs; it does not affect results. With --bind, 0 leaves"
-                            + " all runs to workers. Default: the number of processors.")
-    private Optional<Integer> jobs = Optional.empty();
-
-    @Option(
-            names = "--bind",
-            paramLabel = "HOST:PORT",
-            description =
-                    "Listen on this address for workers ('biplane worker --join'), as a swarm does.")
-    private Optional<String> bind = Optional.empty();
-
-    @Option(
-            names = {"-o", "--out"},
-            paramLabel = "DIR",
-            description = "Folder for results. Default: BIPLANE_OUT, or store.")
-    private Optional<Path> out = Optional.empty();
+    @Mixin
+    private final ManyRunsFlags many = new ManyRunsFlags();
 
     @Option(
             names = "--format",
@@ -102,7 +85,7 @@ public final class SweepCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() {
         if (scenarioFlags.hasSeed() || scenarioFlags.isSwarming()) {
             throw CommandFailure.usage("a sweep takes --seeds, and neither --seed nor --swarm");
         }
@@ -112,34 +95,32 @@ public final class SweepCommand implements Callable<Integer> {
             throw CommandFailure.usage(
                     "a sweep has at most " + RUNS_MAX + " runs; give fewer values or seeds");
         }
-        List<SweepRuns.Value> values = new ArrayList<>();
+        Map<String, Driver.Source> values = new LinkedHashMap<>();
         for (String value : key.values()) {
             try {
-                SweepRuns.Value loaded = load(key.path(), value, seedList);
-                if (values.stream().anyMatch(other -> other.text().equals(loaded.text()))) {
+                Driver.Source source = load(key.path(), value, seedList);
+                String set = source.own().getLast();
+                if (values.put(set.substring(set.indexOf('=') + 1), source) != null) {
                     throw CommandFailure.usage("--vary: two values differ only in a secret that"
                             + " nothing else uses, so they give the same run; leave one out");
                 }
-                values.add(loaded);
             } catch (InvalidScenario invalid) {
                 environment.tell("nothing was run: " + file + " is invalid with " + key.path() + "="
                         + Secrets.redactText(value));
                 return Problems.refuse(invalid, environment, consoleFlags).number();
             }
         }
+        List<Driver.Source> sources = List.copyOf(values.values());
         Problems.printNotes(
-                values.stream()
-                        .flatMap(value -> value.file().notes().stream())
+                sources.stream()
+                        .flatMap(source -> source.file().notes().stream())
                         .distinct()
                         .toList(),
                 environment);
-        return run(
-                        new SweepRuns(environment, key.path(), values, seedList),
-                        values.getFirst().file())
-                .number();
+        return run(key.path(), List.copyOf(values.keySet()), sources, seedList).number();
     }
 
-    private SweepRuns.Value load(String path, String value, SeedList seedList)
+    private Driver.Source load(String path, String value, SeedList seedList)
             throws InvalidScenario {
         ScenarioFlags flags = ScenarioFlags.of(scenarioFlags.arguments());
         flags.set(path, value);
@@ -148,53 +129,60 @@ public final class SweepCommand implements Callable<Integer> {
         for (long seed : seedList.seeds()) {
             loaded.scenarios(seed);
         }
-        String set = flags.arguments().getLast();
-        return new SweepRuns.Value(set.substring(set.indexOf('=') + 1), loaded, flags);
+        return new Driver.Source(loaded, flags.arguments(), flags.again(), false);
     }
 
-    private ExitCode run(SweepRuns runs, ScenarioFile first) throws InterruptedException {
+    private ExitCode run(
+            String path, List<String> values, List<Driver.Source> sources, SeedList seedList) {
         boolean isJson = format == RunFlags.Format.JSON;
-        boolean hasTerminal = environment.isTerminal(2) && !environment.isBuildServer();
-        int threads = bind.isPresent() && jobs.equals(Optional.of(0)) ? 0 : Jobs.of(jobs);
-        var address = bind.map(Visitors::address);
-        address.ifPresent(some -> Visitors.check(some, runs.order()));
-        ValueSweepConsole console = new ValueSweepConsole(
+        SweepConsole console = new SweepConsole(
                 environment.out(),
-                Optional.of(environment.err()).filter(_ -> hasTerminal && !isJson),
-                consoleFlags.style(environment));
-        Path store =
-                out.orElseGet(() -> Path.of(environment.variable("BIPLANE_OUT").orElse("store")));
-        try (Interruption.Polling _ = environment.interruption().poll()) {
-            RunFolder folder = RunFolder.create(
-                    store, first.name(), "sweep", environment.now().get());
-            long startedAt = environment.nanos().getAsLong();
-            if (!isJson) {
-                console.started(runs.results());
-            }
-            runs.run(
-                    threads,
-                    address,
-                    hasTerminal && !isJson ? Optional.of(console::progress) : Optional.empty());
-            ValueSweep sweep = runs.results();
-            Optional<String> page = Optional.empty();
-            try {
-                ValueSweepFiles.write(sweep, runs.sources(), folder.path());
-                folder.complete(environment.now().get());
-                page = Optional.of(folder.told(ValueSweepFiles.PAGE, true).toString());
-            } finally {
-                // The result is printed on a full disk, too.
-                if (isJson) {
-                    environment.out().print(ValueSweepFiles.json(sweep));
-                } else {
-                    console.summary(sweep, page, environment.nanos().getAsLong() - startedAt);
-                }
-            }
-            return sweep.isPartial()
-                    ? ExitCode.INTERRUPTED
-                    : sweep.hasCrashed() ? ExitCode.INTERNAL : ExitCode.of(sweep.verdict());
-        } catch (IOException unwritable) {
-            throw CommandFailure.unwritable(
-                    "results to " + store, unwritable, "name another --out");
-        }
+                environment.err(),
+                ManyRunsFlags.console(environment, consoleFlags.style(environment), false));
+        Driver driver = new Driver(
+                sources,
+                seedList,
+                new Driver.Means(environment, console, many.threads(), many.bind()));
+        many.bind().ifPresent(bind -> Visitors.check(bind, driver.order()));
+        // Values may name different SQL files.
+        List<String> texts =
+                sources.stream().map(source -> source.file().text()).toList();
+        return SweepRunner.inFolder(
+                environment,
+                many.store(environment),
+                sources.getFirst().file(),
+                "sweep",
+                folder -> {
+                    if (!isJson) {
+                        console.started(byValue(path, values, driver.asked()));
+                    }
+                    ValueSweep sweep = byValue(path, values, driver.runAll(_ -> {}));
+                    Optional<String> page = Optional.empty();
+                    try {
+                        ValueSweepFiles.write(sweep, texts, folder.path());
+                        folder.complete(environment.now().get());
+                        page = Optional.of(
+                                folder.told(ValueSweepFiles.PAGE, true).toString());
+                    } finally {
+                        // The result is printed on a full disk, too.
+                        if (isJson) {
+                            environment.out().print(ValueSweepFiles.json(sweep));
+                        } else {
+                            console.summary(sweep, page, driver.wallNanos());
+                        }
+                    }
+                    return sweep.isPartial()
+                            ? ExitCode.INTERRUPTED
+                            : sweep.hasCrashed() ? ExitCode.INTERNAL : ExitCode.of(sweep.verdict());
+                });
+    }
+
+    private static ValueSweep byValue(String path, List<String> values, Swarm results) {
+        return new ValueSweep(
+                path,
+                IntStream.range(0, values.size())
+                        .mapToObj(i -> new ValueSweep.Point(
+                                values.get(i), results.asRun(results.files().get(i))))
+                        .toList());
     }
 }

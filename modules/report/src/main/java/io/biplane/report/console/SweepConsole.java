@@ -1,10 +1,10 @@
 package io.biplane.report.console;
 
+import io.biplane.report.sweep.ValueTable;
 import io.biplane.runner.api.RunHeader;
-import io.biplane.runner.sweep.MeasureDistribution;
 import io.biplane.runner.sweep.SeedRun;
-import io.biplane.runner.sweep.Share;
 import io.biplane.runner.sweep.Sweep;
+import io.biplane.runner.sweep.ValueSweep;
 import io.biplane.runner.sweep.VariantStatistics;
 import io.biplane.runner.sweep.VariantStatistics.OfExpectation;
 import io.biplane.runner.sweep.VariantStatistics.OfMeasure;
@@ -12,32 +12,22 @@ import io.biplane.testbed.result.Outcome;
 
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
 /**
- * Prints many seeds of one scenario: a row a seed as they end, or a line that moves, then the
- * distributions. Used by one thread at a time.
+ * Prints many seeds of one scenario, or of each value of a sweep: then which values pass, and the
+ * metrics against the value. Where there is a progress line, only rows of seeds that did not pass
+ * are printed.
  */
-public final class SweepConsole {
-    private static final String VALUES = " %9s %9s %9s %9s %9s";
-    /** Seeds that are named; the files have all. */
-    private static final int SEEDS_NAMED_MAX = 10;
-
-    private final Lines lines;
-    private final LiveConsole.Options options;
+public final class SweepConsole extends RunsConsole {
     private boolean isHeaderPrinted;
 
-    /**
-     * A console for results on {@code out}; where there is a progress line, only rows of seeds that
-     * did not pass are printed.
-     */
-    public SweepConsole(PrintStream out, LiveConsole.Options options) {
-        this.lines = new Lines(out, options.progress(), options.style());
-        this.options = options;
+    public SweepConsole(PrintStream out, PrintStream log, LiveConsole.Options options) {
+        super(out, log, options);
     }
 
     /** Says what is about to run. */
@@ -45,10 +35,16 @@ public final class SweepConsole {
         String variants = header.scenarios().size() == 1
                 ? ""
                 : "  " + header.scenarios().size() + " variants";
-        line(options.style()
-                .plain(header.first().name() + "  seeds=" + seeds + variants + "  horizon "
-                        + LiveConsole.horizon(header.first()) + "  build "
-                        + header.buildId()));
+        plain(header.first().name() + "  seeds=" + seeds + variants + "  horizon "
+                + LiveConsole.horizon(header.first()) + "  build " + header.buildId());
+    }
+
+    /** The same of a sweep over values. */
+    public void started(ValueSweep sweep) {
+        Sweep first = sweep.points().getFirst().runs();
+        plain(first.header().first().name() + "  " + sweep.points().size() + " values of "
+                + sweep.path() + "  seeds " + first.seeds() + "  build "
+                + first.header().buildId());
     }
 
     /** A seed's run is over. */
@@ -61,8 +57,7 @@ public final class SweepConsole {
             isHeaderPrinted = true;
             line("______seed__verdict________longest outage");
         }
-        line(Rows.format(
-                "%10d  %-13s  %s", run.seed(), run.ending(), options.style().plain(outages(run))));
+        plain(Rows.format("%10d  %-13s  %s", run.seed(), run.ending(), outages(run)));
     }
 
     private static String outages(SeedRun run) {
@@ -79,48 +74,76 @@ public final class SweepConsole {
         return Rows.format("%.3fs", nanos / 1e9);
     }
 
-    /** Says on the terminal, if there is one, how far it is. */
-    public void progress(int done, int total, int notPassed, long wallNanos) {
-        String left = done == 0
-                ? ""
-                : Rows.format(", about %.0f s left", wallNanos / 1e9 / done * (total - done));
-        lines.progress(done + " of " + total + " seeds"
-                + (notPassed == 0 ? "" : ", " + notPassed + " not passed") + left);
-    }
-
-    /** Prints what came out. */
+    /** Prints what came out. Variants that have stopped are in none of the tables. */
     public void summary(Sweep sweep, boolean isFull) {
-        verdicts(sweep);
+        block(VERDICTS);
+        for (SeedRun.Ending ending : SeedRun.Ending.values()) {
+            share(ending.name(), sweep.share(ending));
+        }
         List<OfExpectation> stopped = sweep.stops();
-        stopped(stopped);
+        if (!stopped.isEmpty()) {
+            block("STOPPED   before the remaining checks");
+            stopped.forEach(stop ->
+                    item(style.sign(Outcome.BROKEN), stop.name() + "   " + seeds(stop.broken())));
+        }
         for (VariantStatistics variant : sweep.variants()) {
             String label = variant.label().isEmpty() ? "" : "   " + variant.label();
             checks("CHECKS" + label, variant.checks(), stopped.isEmpty());
-            thresholds("THRESHOLDS" + label, variant.thresholds());
+            distributions(
+                    "THRESHOLDS" + label,
+                    variant.thresholds().stream().map(this::row).toList());
             if (isFull) {
                 measures("MEASURES" + label, variant.measures());
             }
         }
     }
 
-    private void verdicts(Sweep sweep) {
-        block("VERDICTS   with 95% Wilson intervals for seeds that were not tried");
-        for (SeedRun.Ending ending : SeedRun.Ending.values()) {
-            Share share = sweep.share(ending);
-            line(Rows.format(
-                    "    %-13s %7d of %d   %s",
-                    ending, share.count(), share.total(), share.interval()));
+    /** Prints the result of a sweep over values. */
+    public void summary(ValueSweep sweep, Optional<String> page, long wallNanos) {
+        List<ValueSweep.Point> points = sweep.points();
+        for (ValueSweep.Series series : ValueTable.shown(sweep)) {
+            series.lines()
+                    .forEach((variant, values) -> distributions(
+                            ValueTable.heading(series, variant),
+                            IntStream.range(0, points.size())
+                                    .mapToObj(i -> new Row(
+                                            "",
+                                            points.get(i).value(),
+                                            values.get(i),
+                                            series::text,
+                                            ""))
+                                    .toList()));
         }
-    }
-
-    /** Such variants have no checks, bounds or measures: they are in none of the tables below. */
-    private void stopped(List<OfExpectation> stops) {
-        if (stops.isEmpty()) {
-            return;
+        block("VALUES   seeds passed, and the worst failure");
+        int width =
+                points.stream().mapToInt(point -> point.value().length()).max().orElseThrow();
+        List<String> passed = ValueTable.passed(sweep).cells();
+        List<String> failures = ValueTable.failures(sweep).cells();
+        for (int i = 0; i < points.size(); i++) {
+            ValueSweep.Point point = points.get(i);
+            Outcome outcome = point.hasPassed()
+                    ? Outcome.HELD
+                    : point.failure().isPresent() ? Outcome.BROKEN : Outcome.UNKNOWN;
+            item(
+                    style.sign(outcome),
+                    Rows.format(
+                            "%-" + (width + 1) + "s %12s   %s",
+                            point.value(),
+                            passed.get(i),
+                            failures.get(i)));
         }
-        block("STOPPED   before the remaining checks");
-        stops.forEach(stop -> line("    " + options.style().sign(Outcome.BROKEN) + " "
-                + options.style().plain(stop.name() + "   " + seeds(stop.broken()))));
+        line("");
+        plain(sweep.answer());
+        line("");
+        line("  " + style.verdict(sweep.verdict())
+                + Rows.format("   in %.1fs wall", wallNanos / 1e9));
+        page.ifPresent(path -> plain("  report  " + path));
+        points.stream()
+                .filter(point -> point.failure().isPresent())
+                .min(Comparator.comparing(point -> point.failure().orElseThrow().kind()))
+                .map(ValueSweep.Point::runs)
+                .ifPresent(runs -> line("  replay  "
+                        + runs.replayCommand(runs.worst().orElseThrow().seed())));
     }
 
     /**
@@ -134,36 +157,23 @@ public final class SweepConsole {
         block(title);
         List<OfExpectation> notHeld =
                 checks.stream().filter(check -> check.outcome() != Outcome.HELD).toList();
-        notHeld.forEach(check -> line("    " + options.style().sign(check.outcome()) + " "
-                + options.style().plain(check.name() + "   " + judged(check))));
+        notHeld.forEach(
+                check -> item(style.sign(check.outcome()), check.name() + "   " + judged(check)));
         int held = checks.size() - notHeld.size();
         if (held > 0) {
-            line("    " + options.style().sign(Outcome.HELD) + " " + held
+            line("    " + style.sign(Outcome.HELD) + " " + held
                     + (held == 1 ? " check" : " checks") + " passed with every seed"
                     + (areAllJudged ? "" : " that ran to its end"));
         }
     }
 
-    private void thresholds(String title, List<OfExpectation> thresholds) {
-        if (thresholds.isEmpty()) {
-            return;
-        }
-        int width = width(thresholds.stream().map(OfExpectation::name));
-        block(title);
-        line(heads(width + 2));
-        for (OfExpectation threshold : thresholds) {
-            String values = threshold
-                    .values()
-                    .map(some -> values(some.distribution(), some::text))
-                    .orElse("");
-            line("    " + options.style().sign(threshold.outcome()) + " "
-                    + options.style()
-                            .plain(Rows.format("%-" + width + "s %s", threshold.name(), values))
-                            .stripTrailing());
-            if (threshold.outcome() != Outcome.HELD) {
-                line("        " + options.style().plain(judged(threshold)));
-            }
-        }
+    private Row row(OfExpectation threshold) {
+        return new Row(
+                style.sign(threshold.outcome()),
+                threshold.name(),
+                threshold.values().map(VariantStatistics.Values::distribution),
+                value -> threshold.values().orElseThrow().text(value),
+                judged(threshold));
     }
 
     private static String judged(OfExpectation expectation) {
@@ -179,54 +189,20 @@ public final class SweepConsole {
         return String.join("; ", words);
     }
 
-    private static String seeds(List<Long> seeds) {
-        String named = seeds.stream()
-                .limit(SEEDS_NAMED_MAX)
-                .map(String::valueOf)
-                .collect(Collectors.joining(", "));
-        return (seeds.size() == 1 ? "seed " : "seeds ")
-                + named
-                + (seeds.size() > SEEDS_NAMED_MAX ? ", …" : "");
-    }
-
     /** Of whole loads, and of events that happened; single operations are in the files. */
     private void measures(String title, List<OfMeasure> measures) {
-        List<OfMeasure> shown = measures.stream()
-                .filter(measure -> measure.distribution().max().value() > 0)
-                .filter(measure -> !measure.isOfOperation())
-                .toList();
-        int width = width(shown.stream().map(OfMeasure::name));
-        block(title);
-        line(heads(width));
-        shown.forEach(measure -> line("    "
-                + options.style()
-                        .plain(Rows.format(
-                                "%-" + width + "s %s",
+        distributions(
+                title,
+                measures.stream()
+                        .filter(measure -> measure.distribution().max().value() > 0
+                                && !measure.isOfOperation())
+                        .map(measure -> new Row(
+                                "",
                                 measure.name(),
-                                values(measure.distribution(), measure::text)))));
-    }
-
-    private static int width(Stream<String> names) {
-        return names.mapToInt(String::length).max().orElse(1);
-    }
-
-    private static String heads(int width) {
-        return "    " + " ".repeat(width)
-                + Rows.format(
-                        VALUES + "  %s", "min", "p50", "p90", "p99", "max", "worst with seed");
-    }
-
-    /** The worst seed is not told where all are alike. */
-    private static String values(MeasureDistribution over, DoubleFunction<String> text) {
-        return Rows.format(
-                        VALUES.substring(1) + "  %s",
-                        text.apply(over.min().value()),
-                        text.apply(over.percentile(50).value()),
-                        text.apply(over.percentile(90).value()),
-                        text.apply(over.percentile(99).value()),
-                        text.apply(over.max().value()),
-                        over.isEven() ? "" : over.worst().seed())
-                .stripTrailing();
+                                Optional.of(measure.distribution()),
+                                measure::text,
+                                ""))
+                        .toList());
     }
 
     /** Prints the last lines: verdict, report, and how to see the worst seed again. */
@@ -236,14 +212,13 @@ public final class SweepConsole {
         String word = worst.map(run -> run.ending().name()).orElse("NOTHING RAN");
         boolean passed = word.equals(SeedRun.Ending.PASSED.name());
         String ending = (sweep.isPartial() ? "INTERRUPTED  " : "") + word;
-        line("  " + (passed && !sweep.isPartial() ? ending : options.style().bad(ending)) + "  "
-                + options.style().plain(sweep.header().first().name()) + "  "
+        line("  " + (passed && !sweep.isPartial() ? ending : style.bad(ending)) + "  "
+                + style.plain(sweep.header().first().name()) + "  "
                 + sweep.runs().size() + (sweep.isPartial() ? " of " + sweep.seedCount() : "")
                 + " seeds in " + Rows.format("%.1fs", wallNanos / 1e9) + " wall");
-        report.ifPresent(path -> line("  report  " + options.style().plain(path)));
+        report.ifPresent(path -> plain("  report  " + path));
         worst.ifPresent(run -> {
-            line("  worst   seed " + run.seed() + ", " + run.ending()
-                    + options.style().plain(outage(run)));
+            line("  worst   seed " + run.seed() + ", " + run.ending() + style.plain(outage(run)));
             line("  replay  " + sweep.replayCommand(run.seed()));
         });
     }
@@ -252,15 +227,5 @@ public final class SweepConsole {
         return run.isStopped()
                 ? ": " + run.crash()
                 : ", longest outage " + duration(run.outageNanos());
-    }
-
-    private void block(String title) {
-        line("");
-        line(options.style().heading(options.style().plain(title)));
-    }
-
-    /** Prints a line. */
-    public void line(String text) {
-        lines.print(text);
     }
 }

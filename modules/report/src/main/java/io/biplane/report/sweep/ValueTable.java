@@ -36,11 +36,6 @@ public final class ValueTable {
         return words.size() == 3 && words.getFirst().equals(measure.name());
     }
 
-    /** The values themselves. */
-    public static Column values(ValueSweep sweep) {
-        return column("value", sweep, ValueSweep.Point::value);
-    }
-
     /** How many seeds of each value passed. */
     public static Column passed(ValueSweep sweep) {
         return column(
@@ -67,14 +62,16 @@ public final class ValueTable {
         for (ValueSweep.Series series : shown(sweep)) {
             series.lines()
                     .forEach((variant, values) -> columns.add(new Column(
-                            series.name()
-                                    + (variant.isEmpty()
-                                                    || series.name().endsWith(" with " + variant)
-                                            ? ""
-                                            : " with " + variant),
+                            heading(series, variant),
                             values.stream().map(series::text).toList())));
         }
         return columns;
+    }
+
+    /** A metric's name, with its variant unless the name has it. */
+    public static String heading(ValueSweep.Series series, String variant) {
+        String with = " with " + variant;
+        return series.name() + (variant.isEmpty() || series.name().endsWith(with) ? "" : with);
     }
 
     private static Column column(

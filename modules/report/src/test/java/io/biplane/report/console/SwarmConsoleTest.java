@@ -22,7 +22,8 @@ class SwarmConsoleTest {
                 new LiveConsole.Options(
                         new Style(false, false), rows, false, false, Optional.empty()));
         for (int done = 1; done <= 15; done++) {
-            console.progress(done, 15, done / 10, done * 10_000_000_000L);
+            console.progress(
+                    done, 15, done / 10, done * 10_000_000_000L, (15 - done) * 10_000_000_000L);
         }
         assertThat(out.size()).isZero();
         return log.toString(StandardCharsets.UTF_8).lines().toList();
@@ -32,7 +33,8 @@ class SwarmConsoleTest {
     void a_builds_log_gets_a_row_each_minute() {
         assertThat(logged(true))
                 .containsExactly(
-                        "so far   6 of 15 runs, 60 s", "so far   12 of 15 runs, 1 failed, 120 s");
+                        "so far   6 of 15 runs, 60 s, about 90 s left",
+                        "so far   12 of 15 runs, 1 failed, 120 s, about 30 s left");
     }
 
     @Test

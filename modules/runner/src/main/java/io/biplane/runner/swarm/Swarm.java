@@ -22,7 +22,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Scenario files with many seeds, each of which had faults of its own.
+ * Scenario files with many seeds: the result of {@code run --seeds}, {@code sweep} and
+ * {@code swarm}. In the last, each seed had faults of its own.
  *
  * @param files in the order given
  * @param seeds what was asked for, as it is typed: {@code 1..200}
@@ -64,12 +65,12 @@ public record Swarm(
     /**
      * A scenario file.
      *
+     * @param path as the user gave it; in a sweep, followed by the flags of its value
      * @param header of one seed's run with all that the file says; the flags of a swarm are in it
      */
-    public record File(RunHeader header) {
-        /** Path as the user gave it. */
-        public String path() {
-            return header.file();
+    public record File(String path, RunHeader header) {
+        public File(RunHeader header) {
+            this(header.file(), header);
         }
 
         /** What to type to see a run in full. */
@@ -409,27 +410,28 @@ public record Swarm(
                 .toList();
     }
 
-    private List<SeedRun> seedRuns(File file) {
-        return only(file).runs.stream().flatMap(run -> run.run().stream()).toList();
+    /** The distributions of one file's runs, each of which counts by its own verdict. */
+    public Sweep asRun(File file) {
+        return sweep(file, Sweep.InSwarm.NONE);
     }
 
-    /** The distributions of one file's runs. */
+    /** The same with what a swarm says of them. */
     public Sweep sweep(File file) {
+        Swarm own = only(file);
         Map<Long, List<String>> flags = new TreeMap<>();
-        only(file).runs.forEach(run -> flags.put(run.seed(), run.flags()));
-        List<Long> givenUp = only(file).runs.stream()
-                .filter(run -> run.run().isEmpty())
-                .map(SwarmRun::seed)
-                .toList();
-        List<Long> vacuous = only(file).runs.stream()
-                .filter(run -> run.verdict() == SwarmRun.Verdict.VACUOUS)
-                .map(SwarmRun::seed)
-                .toList();
-        return new Sweep(
-                file.header(),
-                seeds,
-                wanted / files.size(),
-                seedRuns(file),
-                new Sweep.InSwarm(flags, givenUp, vacuous, ending == Ending.BUDGET));
+        own.runs.forEach(run -> flags.put(run.seed(), run.flags()));
+        List<Long> givenUp = own.seeds(run -> run.run().isEmpty());
+        List<Long> vacuous = own.seeds(run -> run.verdict() == SwarmRun.Verdict.VACUOUS);
+        return sweep(file, new Sweep.InSwarm(flags, givenUp, vacuous, ending == Ending.BUDGET));
+    }
+
+    private Sweep sweep(File file, Sweep.InSwarm inSwarm) {
+        List<SeedRun> made =
+                only(file).runs.stream().flatMap(run -> run.run().stream()).toList();
+        return new Sweep(file.header(), seeds, wanted / files.size(), made, inSwarm);
+    }
+
+    private List<Long> seeds(Predicate<SwarmRun> isMeant) {
+        return runs.stream().filter(isMeant).map(SwarmRun::seed).toList();
     }
 }

@@ -50,7 +50,8 @@ public record Sweep(
             List<Long> givenUp,
             List<Long> vacuous,
             boolean isOutOfBudget) {
-        static final InSwarm NONE = new InSwarm(new TreeMap<>(), List.of(), List.of(), false);
+        public static final InSwarm NONE =
+                new InSwarm(new TreeMap<>(), List.of(), List.of(), false);
 
         public InSwarm {
             flags = Collections.unmodifiableMap(new TreeMap<>(flags));

@@ -6,6 +6,7 @@ import io.biplane.runner.api.ScenarioEngine;
 
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
@@ -65,6 +66,11 @@ public record CliEnvironment(
      */
     public boolean isTerminal(int stream) {
         return variable("BIPLANE_TTY").orElse("").contains(String.valueOf(stream));
+    }
+
+    /** The folder for results: that of {@code --out}, of {@code BIPLANE_OUT}, or {@code store}. */
+    public Path store(Optional<Path> flag) {
+        return flag.orElseGet(() -> Path.of(variable("BIPLANE_OUT").orElse("store")));
     }
 
     /** Whether this is a build server, whose log is no place for a line that moves. */

@@ -1,6 +1,2 @@
-/**
- * Runs one scenario with many seeds, one task per seed.
- *
- * <p>Entry type: {@link io.biplane.search.seeds.Sweeper}.
- */
+/** The seeds that a user names: {@link io.biplane.search.seeds.SeedList}. */
 package io.biplane.search.seeds;

@@ -100,6 +100,12 @@ public record Workers(
         }
     }
 
+    /** The same, with another reason for which all is over. */
+    Workers until(BooleanSupplier isEnded) {
+        BooleanSupplier either = () -> isEnded.getAsBoolean() || isOver.getAsBoolean();
+        return new Workers(engine, either, nanos, seedBudgetNanos, isLate);
+    }
+
     /**
      * Makes the runs that nobody else does, in order as far as there are threads, until all are
      * over.
@@ -113,12 +119,7 @@ public record Workers(
         List<FutureTask<Void>> tasks = new ArrayList<>();
         // A thread that fails keeps its lease, for which the others would wait for ever.
         AtomicBoolean hasFailed = new AtomicBoolean();
-        Workers together = new Workers(
-                engine,
-                () -> hasFailed.get() || isOver.getAsBoolean(),
-                nanos,
-                seedBudgetNanos,
-                isLate);
+        Workers together = until(hasFailed::get);
         try (VariantThreads threads = VariantThreads.of(threadCount)) {
             for (int thread = 0; thread < threadCount; thread++) {
                 FutureTask<Void> task = new FutureTask<>(() -> {

@@ -1,31 +1,32 @@
-package io.biplane.cli.seeds;
+package io.biplane.cli.sweep;
 
 import io.biplane.cli.flags.CodeHost;
 import io.biplane.cli.flags.ConsoleFlags;
 import io.biplane.cli.flags.RunFlags;
 import io.biplane.report.console.Annotations;
-import io.biplane.report.console.LiveConsole;
 import io.biplane.report.console.Style;
 import io.biplane.report.console.SweepConsole;
 import io.biplane.report.sweep.SweepFiles;
-import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.swarm.Swarm;
 import io.biplane.runner.sweep.SeedRun;
 import io.biplane.runner.sweep.Sweep;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
-import io.biplane.search.process.BuildId;
 import io.biplane.search.process.CliEnvironment;
 import io.biplane.search.process.CommandFailure;
 import io.biplane.search.process.ExitCode;
 import io.biplane.search.process.Interruption;
 import io.biplane.search.seeds.SeedList;
-import io.biplane.search.seeds.Sweeper;
 import io.biplane.search.store.RunFolder;
+import io.biplane.search.swarm.Driver;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Runs scenario files with many seeds: makes a folder for each, prints, and has the statistics
@@ -71,80 +72,66 @@ public final class SweepRunner {
      * @throws InvalidScenario when a seed draws what cannot happen; nothing has run then
      */
     public ExitCode run(ScenarioFile file) throws InvalidScenario {
-        checkDraws(file);
-        String buildId = BuildId.running();
-        Sweeper.HeaderOf headers =
-                seed -> new RunHeader(file.scenarios(seed), file.file(), buildId, again);
-        LiveConsole.Options shown = flags.console(environment, style);
-        SweepConsole console = new SweepConsole(environment.out(), shown);
-        try (Interruption.Polling polling = environment.interruption().poll()) {
-            // Before anything runs: a folder that cannot be written would cost all results.
-            RunFolder folder = RunFolder.create(
-                    flags.store(environment),
-                    file.name(),
-                    seeds.seeds().size() + "seeds",
-                    environment.now().get());
-            long startedAt = environment.nanos().getAsLong();
-            Sweeper sweeper = new Sweeper(
-                    environment.engine().get(),
-                    flags.jobs(seeds.seeds().size()),
-                    environment.interruption()::isRequested);
-            if (!flags.isJson()) {
-                console.started(headers.with(seeds.seeds().get(0)), seeds.text());
-            }
-            Sweep sweep = sweeper.run(seeds, headers, new Watch(console, startedAt));
-            Optional<Path> report = Optional.empty();
-            try {
-                write(sweep, file, folder);
-                report = Optional.of(folder.told(SweepFiles.PAGE, isAlone));
-            } finally {
-                // What was found is told on a full disk, too.
-                print(sweep, report, console, environment.nanos().getAsLong() - startedAt);
-            }
-            return sweep.isPartial() ? ExitCode.INTERRUPTED : exitCode(sweep);
+        Driver.checkDraws(file, seeds, Long.MAX_VALUE, environment);
+        SweepConsole console = new SweepConsole(
+                environment.out(), environment.err(), flags.console(environment, style));
+        Driver driver = new Driver(
+                List.of(new Driver.Source(file, List.of(), again, false)),
+                seeds,
+                new Driver.Means(
+                        environment, console, flags.jobs(seeds.seeds().size()), Optional.empty()));
+        Swarm.File only = driver.asked().files().getFirst();
+        return inFolder(
+                environment,
+                flags.store(environment),
+                file,
+                seeds.seeds().size() + "seeds",
+                folder -> {
+                    if (!flags.isJson()) {
+                        console.started(only.header(), seeds.text());
+                    }
+                    Sweep sweep = runInOrder(driver, console).asRun(only);
+                    Optional<Path> report = Optional.empty();
+                    try {
+                        write(sweep, file, folder);
+                        report = Optional.of(folder.told(SweepFiles.PAGE, isAlone));
+                    } finally {
+                        // What was found is told on a full disk, too.
+                        print(sweep, report, console, driver.wallNanos());
+                    }
+                    return sweep.isPartial() ? ExitCode.INTERRUPTED : exitCode(sweep);
+                });
+    }
+
+    /** Makes runs and writes their results. */
+    interface InFolder {
+        ExitCode run(RunFolder folder) throws IOException;
+    }
+
+    /** Makes the folder before anything runs: one that cannot be written would cost all results. */
+    static ExitCode inFolder(
+            CliEnvironment environment, Path store, ScenarioFile file, String what, InFolder work) {
+        try (Interruption.Polling _ = environment.interruption().poll()) {
+            return work.run(
+                    RunFolder.create(store, file.name(), what, environment.now().get()));
         } catch (IOException unwritable) {
             throw CommandFailure.unwritable(
-                    "results to " + flags.store(environment), unwritable, "name another --out");
+                    "results to " + store, unwritable, "name another --out");
         }
     }
 
-    /** Prints each run that is over, and how many are left. */
-    private final class Watch implements java.util.function.Consumer<SeedRun> {
-        private final SweepConsole console;
-        private final long startedAtNanos;
-        private int done;
-        private int notPassed;
-
-        Watch(SweepConsole console, long startedAtNanos) {
-            this.console = console;
-            this.startedAtNanos = startedAtNanos;
-        }
-
-        @Override
-        public void accept(SeedRun run) {
-            done++;
-            notPassed += run.ending() == SeedRun.Ending.PASSED ? 0 : 1;
-            console.finished(run);
-            console.progress(
-                    done,
-                    seeds.seeds().size(),
-                    notPassed,
-                    environment.nanos().getAsLong() - startedAtNanos);
-        }
-    }
-
-    private void checkDraws(ScenarioFile file) throws InvalidScenario {
-        for (long seed : seeds.seeds()) {
-            try {
-                file.scenarios(seed);
-            } catch (InvalidScenario drawn) {
-                environment
-                        .err()
-                        .print("biplane: seed " + seed
-                                + " chooses an impossible value; nothing was run\n");
-                throw drawn;
+    /** Prints the runs in order of their seeds, whatever order they end in. */
+    private Swarm runInOrder(Driver driver, SweepConsole console) {
+        Deque<Long> due = new ArrayDeque<>(seeds.seeds());
+        TreeMap<Long, SeedRun> early = new TreeMap<>();
+        Swarm results = driver.runAll(run -> {
+            run.run().ifPresent(made -> early.put(run.seed(), made));
+            while (!due.isEmpty() && early.containsKey(due.element())) {
+                console.finished(early.remove(due.remove()));
             }
-        }
+        });
+        early.values().forEach(console::finished);
+        return results;
     }
 
     private void write(Sweep sweep, ScenarioFile file, RunFolder folder) throws IOException {
