@@ -1,8 +1,8 @@
 package io.biplane.report.export;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.MapperFeature;
@@ -12,7 +12,6 @@ import com.fasterxml.jackson.databind.cfg.EnumFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 
-import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /**
@@ -23,17 +22,19 @@ import java.io.UncheckedIOException;
 public final class JsonText {
     private static final DefaultIndenter INDENTER = new DefaultIndenter("  ", "\n");
 
-    private static final ObjectWriter LINE = JsonForms.addTo(JsonMapper.builder())
+    static final JsonMapper MAPPER = JsonForms.addTo(JsonMapper.builder())
             .addModule(new Jdk8Module())
             .propertyNamingStrategy(new Keys())
             .defaultPropertyInclusion(JsonInclude.Value.construct(
                     JsonInclude.Include.NON_ABSENT, JsonInclude.Include.ALWAYS))
+            .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
             .enable(EnumFeature.WRITE_ENUMS_TO_LOWERCASE)
             .disable(
                     MapperFeature.AUTO_DETECT_IS_GETTERS,
                     MapperFeature.SORT_CREATOR_PROPERTIES_FIRST)
-            .build()
-            .writer();
+            .build();
+
+    private static final ObjectWriter LINE = MAPPER.writer();
 
     private static final ObjectWriter PRETTY = LINE.with(
             new DefaultPrettyPrinter().withObjectIndenter(INDENTER).withArrayIndenter(INDENTER));
@@ -49,42 +50,17 @@ public final class JsonText {
         }
     }
 
-    /** Writes one value. */
-    @FunctionalInterface
-    public interface Content extends com.fasterxml.jackson.databind.JsonSerializable {
-        void writeTo(JsonGenerator json) throws IOException;
-
-        @Override
-        default void serialize(
-                JsonGenerator json, com.fasterxml.jackson.databind.SerializerProvider provider)
-                throws IOException {
-            writeTo(json);
-        }
-
-        @Override
-        default void serializeWithType(
-                JsonGenerator json,
-                com.fasterxml.jackson.databind.SerializerProvider provider,
-                com.fasterxml.jackson.databind.jsontype.TypeSerializer type)
-                throws IOException {
-            writeTo(json);
-        }
-    }
-
-    public static String of(Content content) {
-        return text(PRETTY, content);
-    }
-
-    public static String line(Content content) {
-        return text(LINE, content);
-    }
-
     /**
      * JSON that a person can read as well: an entry a line, two blanks a level, a line feed at the
      * end.
      */
     public static String of(Object value) {
         return text(PRETTY, value);
+    }
+
+    /** As {@link #of}, with the entries of an array side by side. */
+    public static String withInlineArrays(Object value) {
+        return text(LINE.withDefaultPrettyPrinter(), value);
     }
 
     /** The text of one value on one line, which ends with a line feed: for files of many values. */

@@ -6,8 +6,8 @@
  * services. Everything is made from a {@link io.biplane.runner.api.RunResult} alone and is
  * byte-identical for equal results: sorted keys, no wall-clock time, no locale.
  *
- * <p>The pages are one file each without network access or script.
- * {@link io.biplane.report.page.Story} finds the sentences that tell what happened.
+ * <p>The pages are one file each without network access or script. Their markup is in the templates
+ * of {@code src/main/jte}, and their sentences come from {@link io.biplane.report.outline.Account}.
  *
  * <p>Left out: what the numbers mean (package {@code verdict}), how pictures are drawn (package
  * {@code picture}) and the console (package {@code console}).

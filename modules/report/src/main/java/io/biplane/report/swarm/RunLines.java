@@ -20,34 +20,33 @@ final class RunLines {
 
     private RunLines() {}
 
+    private record Line(
+            long acknowledged,
+            List<String> digests,
+            long events,
+            List<String> failures,
+            Map<String, Integer> faults,
+            String file,
+            String recovery,
+            String repeated,
+            String replay,
+            long seed,
+            String verdict) {}
+
     static String json(Swarm.File file, SwarmRun run) {
-        return JsonText.line(json -> {
-            json.writeStartObject();
-            json.writeNumberField("acknowledged", run.reach().acknowledged());
-            json.writeArrayFieldStart("digests");
-            for (String digest : digests(run)) {
-                json.writeString(digest);
-            }
-            json.writeEndArray();
-            json.writeNumberField("events", events(run));
-            json.writeArrayFieldStart("failures");
-            for (FailureClass failure : run.run().map(SeedRun::failures).orElse(List.of())) {
-                json.writeString(failure.toString());
-            }
-            json.writeEndArray();
-            json.writeObjectFieldStart("faults");
-            for (Map.Entry<String, Integer> fault : run.reach().faults().entrySet()) {
-                json.writeNumberField(fault.getKey(), fault.getValue());
-            }
-            json.writeEndObject();
-            json.writeStringField("file", run.file());
-            json.writeStringField("recovery", word(run.reach().recovery()));
-            json.writeStringField("repeated", word(run.confirmation()));
-            json.writeStringField("replay", file.replayCommand(run));
-            json.writeNumberField("seed", run.seed());
-            json.writeStringField("verdict", word(run.verdict()));
-            json.writeEndObject();
-        });
+        List<FailureClass> failures = run.run().map(SeedRun::failures).orElse(List.of());
+        return JsonText.line(new Line(
+                run.reach().acknowledged(),
+                digests(run),
+                events(run),
+                failures.stream().map(FailureClass::toString).toList(),
+                run.reach().faults(),
+                run.file(),
+                word(run.reach().recovery()),
+                word(run.confirmation()),
+                file.replayCommand(run),
+                run.seed(),
+                word(run.verdict())));
     }
 
     static String cells(SwarmRun run) {

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 
 /** Writes everything about a swarm into its folder. */
 public final class SwarmFiles {
@@ -59,22 +60,10 @@ public final class SwarmFiles {
             if (!sweep.runs().isEmpty()) {
                 Path own = folder.resolve(folderOf(swarm, i));
                 Files.createDirectories(own);
-                SweepFiles.write(sweep, partOf(swarm.only(swarm.files().get(i)), verdict), own);
+                SweepFiles.write(sweep, Optional.of(verdict), own);
                 SweepFiles.writeSource(files.get(i).text(), sweep.header(), own);
             }
         }
-    }
-
-    /** A run that passes by itself may be vacuous in a swarm, and floors are the swarm's alone. */
-    private static String partOf(Swarm own, String verdict) {
-        int vacuous = own.share(SwarmRun.Verdict.VACUOUS).count();
-        return "<p>This page checks each seed separately. The seeds are part of <a href=\"../"
-                + PAGE
-                + "\">a swarm</a> whose verdict is <b>" + verdict + "</b>"
-                + (vacuous == 0
-                        ? ""
-                        : ", and for which " + vacuous + " of them tried nothing (vacuous)")
-                + ".</p>\n";
     }
 
     /** For the page. It names the folder's copy of the file, since the folder may be moved. */

@@ -8,6 +8,7 @@ import io.biplane.testbed.files.WholeFile;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** Writes everything about a sweep into its folder. */
 public final class SweepFiles {
@@ -23,16 +24,17 @@ public final class SweepFiles {
 
     /** Writes all files; the same sweep gives the same bytes. */
     public static void write(Sweep sweep, Path folder) throws IOException {
-        write(sweep, "", folder);
+        write(sweep, Optional.empty(), folder);
     }
 
-    /** The same, with HTML that stands below the page's verdict. */
-    public static void write(Sweep sweep, String beside, Path folder) throws IOException {
+    /** The same, for seeds that may be part of a swarm with a verdict of its own. */
+    public static void write(Sweep sweep, Optional<String> swarmVerdict, Path folder)
+            throws IOException {
         // What each seed came to goes first, should the disk be nearly full.
         file(folder, "seeds.tsv", SeedTable.of(sweep));
         file(folder, SUMMARY, SummaryJson.of(sweep));
         file(folder, "outages.svg", OutagePicture.draw(sweep));
-        file(folder, PAGE, new SummaryPage(sweep, beside).render());
+        file(folder, PAGE, new SummaryPage(sweep, swarmVerdict).render());
     }
 
     /** What {@link #SUMMARY} holds. */

@@ -1,14 +1,12 @@
 package io.biplane.report.sweep;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.annotation.JsonRawValue;
 
 import io.biplane.report.export.Exported;
 import io.biplane.report.export.JsonText;
 import io.biplane.report.export.SpreadsheetText;
-import io.biplane.report.page.PageStyle;
+import io.biplane.report.page.Html;
 import io.biplane.report.picture.ValuePicture;
-import io.biplane.report.svg.Svg;
-import io.biplane.runner.api.RunHeader;
 import io.biplane.runner.sweep.MeasureDistribution;
 import io.biplane.runner.sweep.SeedRun;
 import io.biplane.runner.sweep.ValueSweep;
@@ -22,7 +20,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /** Writes the page, the CSV and the JSON of a sweep over values, and a folder for each value. */
 @NullMarked
@@ -30,10 +27,6 @@ public final class ValueSweepFiles {
     public static final String PAGE = "sweep.html";
     public static final String CSV = "sweep.csv";
     public static final String JSON = "sweep.json";
-
-    private static final String STYLE =
-            ".charts{display:grid;grid-template-columns:repeat(auto-fill,minmax(min(100%,480px),1fr));gap:12px}"
-                    + "td{white-space:nowrap}th.n{white-space:normal}";
 
     private ValueSweepFiles() {}
 
@@ -46,7 +39,9 @@ public final class ValueSweepFiles {
             throws IOException {
         WholeFile.write(folder.resolve(CSV), csv(sweep));
         WholeFile.write(folder.resolve(JSON), json(sweep));
-        WholeFile.write(folder.resolve(PAGE), page(sweep));
+        WholeFile.write(
+                folder.resolve(PAGE),
+                Html.of((out, tags) -> JteValueSweepGenerated.render(out, tags, sweep)));
         List<ValueSweep.Series> shown = ValueTable.shown(sweep);
         for (int i = 0; i < shown.size(); i++) {
             WholeFile.write(
@@ -60,7 +55,7 @@ public final class ValueSweepFiles {
         }
     }
 
-    private static String folderOf(int point) {
+    static String folderOf(int point) {
         return "value-" + (point + 1);
     }
 
@@ -104,95 +99,42 @@ public final class ValueSweepFiles {
 
     /** The verdicts, and the metrics that the page shows. */
     public static String json(ValueSweep sweep) {
+        record Value(
+                String value, String verdict, int passed, String folder, List<Figures> metrics) {}
+        record Whole(Enum<?> verdict, String path, String seeds, List<Value> values) {}
         List<ValueSweep.Series> shown = ValueTable.shown(sweep);
-        return JsonText.of(json -> {
-            json.writeStartObject();
-            json.writeStringField("verdict", sweep.verdict().name().toLowerCase(Locale.ROOT));
-            json.writeStringField("path", sweep.path());
-            json.writeStringField("seeds", sweep.points().getFirst().runs().seeds());
-            json.writeArrayFieldStart("values");
-            for (int i = 0; i < sweep.points().size(); i++) {
-                ValueSweep.Point point = sweep.points().get(i);
-                json.writeStartObject();
-                json.writeStringField("value", point.value());
-                json.writeStringField("verdict", point.runs().verdict().toLowerCase(Locale.ROOT));
-                json.writeNumberField(
-                        "passed", point.runs().share(SeedRun.Ending.PASSED).count());
-                json.writeStringField("folder", folderOf(i));
-                json.writeArrayFieldStart("metrics");
-                for (ValueSweep.Series series : shown) {
-                    for (var line : series.lines().entrySet()) {
-                        metric(json, series, line.getKey(), line.getValue().get(i));
-                    }
-                }
-                json.writeEndArray();
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-            json.writeEndObject();
-        });
+        List<Value> values = new ArrayList<>();
+        for (ValueSweep.Point point : sweep.points()) {
+            values.add(new Value(
+                    point.value(),
+                    point.runs().verdict().toLowerCase(Locale.ROOT),
+                    point.runs().share(SeedRun.Ending.PASSED).count(),
+                    folderOf(values.size()),
+                    figures(shown, values.size())));
+        }
+        return JsonText.of(new Whole(
+                sweep.verdict(), sweep.path(), sweep.points().getFirst().runs().seeds(), values));
     }
 
-    private static void metric(
-            JsonGenerator json,
-            ValueSweep.Series series,
+    private record Figures(
+            String name,
             String variant,
-            Optional<MeasureDistribution> values)
-            throws IOException {
-        if (values.isPresent()) {
-            json.writeStartObject();
-            json.writeStringField("name", series.name());
-            json.writeStringField("variant", variant);
-            json.writeFieldName("min");
-            json.writeNumber(number(series, values.get().min()));
-            json.writeFieldName("median");
-            json.writeNumber(number(series, values.get().percentile(50)));
-            json.writeFieldName("max");
-            json.writeNumber(number(series, values.get().max()));
-            json.writeEndObject();
-        }
-    }
+            @JsonRawValue String min,
+            @JsonRawValue String median,
+            @JsonRawValue String max) {}
 
-    private static String page(ValueSweep sweep) {
-        RunHeader header = sweep.points().getFirst().runs().header();
-        String title = Svg.escape(header.first().heading().title());
-        StringBuilder html = new StringBuilder(PageStyle.begin(title + ", sweep", title, STYLE));
-        html.append("<p class=\"verdict ").append(sweep.verdict().name().toLowerCase(Locale.ROOT));
-        html.append("\"><b>")
-                .append(sweep.verdict())
-                .append("</b> ")
-                .append(Svg.escape(sweep.answer()));
-        html.append("</p>\n<p class=\"meta\">varies <code>").append(Svg.escape(sweep.path()));
-        html.append("</code> · seeds ").append(sweep.points().getFirst().runs().seeds());
-        html.append(" · build ").append(Svg.escape(header.buildId()));
-        html.append(
-                " · <a href=\"" + CSV + "\">all metrics as CSV</a></p>\n<div class=\"charts\">\n");
-        ValueTable.shown(sweep).forEach(series -> html.append(ValuePicture.draw(sweep, series)));
-        html.append("""
-                </div>
-                <p class="meta">The line joins the medians over the seeds, and a bar spans the minimum to the maximum.
-                The dashed line is the threshold. Shaded values do not pass.</p>
-                <h2>Values</h2>
-                <p>Each cell has the median, and the minimum and maximum in brackets. A value links to its seeds.</p>
-                <div class="wide"><table><tr><th>value</th>""");
-        List<ValueTable.Column> columns = new ArrayList<>(List.of(ValueTable.passed(sweep)));
-        columns.addAll(ValueTable.metrics(sweep));
-        columns.add(ValueTable.failures(sweep));
-        columns.forEach(column -> html.append("<th class=\"n\">")
-                .append(Svg.escape(column.heading()))
-                .append("</th>"));
-        for (int i = 0; i < sweep.points().size(); i++) {
-            ValueSweep.Point point = sweep.points().get(i);
-            html.append("</tr>\n<tr><td")
-                    .append(point.hasPassed() ? ">✓ " : " class=\"broken\">✗ ");
-            html.append("<a href=\"").append(folderOf(i)).append("/" + SweepFiles.PAGE + "\">");
-            html.append(Svg.escape(point.value())).append("</a></td>");
-            for (ValueTable.Column column : columns) {
-                html.append("<td class=\"n\">")
-                        .append(Svg.escape(column.cells().get(i)))
-                        .append("</td>");
-            }
+    private static List<Figures> figures(List<ValueSweep.Series> shown, int point) {
+        List<Figures> all = new ArrayList<>();
+        for (ValueSweep.Series series : shown) {
+            series.lines()
+                    .forEach((variant, values) -> values.get(point)
+                            .ifPresent(over -> all.add(new Figures(
+                                    series.name(),
+                                    variant,
+                                    number(series, over.min()),
+                                    number(series, over.percentile(50)),
+                                    number(series, over.max())))));
         }
-        return html.append("</tr></table></div>\n</main></body></html>\n").toString();
+        return all;
     }
 }

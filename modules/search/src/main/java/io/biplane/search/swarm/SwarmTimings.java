@@ -1,14 +1,15 @@
 package io.biplane.search.swarm;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+import io.biplane.report.export.JsonText;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.SortedMap;
 
 /**
@@ -35,7 +36,7 @@ public record SwarmTimings(long wallNanos, Work work, SortedMap<Integer, List<St
             long virtualNanos,
             long events,
             long cpuNanos,
-            long simulatingNanos,
+            @JsonProperty("simulating_cpu_ns") long simulatingNanos,
             long collectingNanos) {}
 
     /** For the console. */
@@ -60,31 +61,12 @@ public record SwarmTimings(long wallNanos, Work work, SortedMap<Integer, List<St
 
     /** Writes {@value #FILE} into a swarm's folder. */
     public void write(Path folder, Orders orders) throws IOException {
-        try (JsonGenerator json =
-                new JsonFactory().createGenerator(Files.newBufferedWriter(folder.resolve(FILE)))) {
-            json.useDefaultPrettyPrinter().writeStartObject();
-            json.writeNumberField("wall_ns", wallNanos);
-            json.writeObjectFieldStart("coordinator");
-            json.writeNumberField("runs", work.runs);
-            json.writeNumberField("virtual_ns", work.virtualNanos);
-            json.writeNumberField("events", work.events);
-            json.writeNumberField("cpu_ns", work.cpuNanos);
-            json.writeNumberField("simulating_cpu_ns", work.simulatingNanos);
-            json.writeNumberField("collecting_ns", work.collectingNanos);
-            json.writeEndObject();
-            json.writeArrayFieldStart("runs");
-            for (Map.Entry<Integer, List<String>> run : attempts.entrySet()) {
-                json.writeStartObject();
-                json.writeStringField("file", orders.file(run.getKey()).file());
-                json.writeNumberField("seed", orders.seed(run.getKey()));
-                json.writeFieldName("attempts");
-                json.writeArray(
-                        run.getValue().toArray(String[]::new), 0, run.getValue().size());
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-            json.writeEndObject();
-            json.writeRaw('\n');
-        }
+        record Run(String file, long seed, List<String> attempts) {}
+        record Whole(long wallNanos, Work coordinator, List<Run> runs) {}
+        List<Run> runs = new ArrayList<>();
+        attempts.forEach((run, given) ->
+                runs.add(new Run(orders.file(run).file(), orders.seed(run), given)));
+        Files.writeString(
+                folder.resolve(FILE), JsonText.withInlineArrays(new Whole(wallNanos, work, runs)));
     }
 }
