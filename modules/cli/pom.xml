@@ -32,6 +32,17 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <!-- What "schema" prints as the reference. -->
+        <directory>../../docs/reference</directory>
+        <includes><include>scenario-reference.md</include></includes>
+        <targetPath>io/biplane/cli/command</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>

@@ -2,13 +2,15 @@ package io.biplane.cli.command;
 
 import io.biplane.cli.flags.HelpFlag;
 import io.biplane.scenario.language.reference.JsonSchema;
-import io.biplane.scenario.language.reference.ReferencePage;
 import io.biplane.search.process.CliEnvironment;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
 
 /** {@code biplane schema}: prints the JSON Schema of scenario files, or their reference. */
@@ -27,8 +29,15 @@ final class SchemaCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
-        environment.out().print(reference ? ReferencePage.print() : JsonSchema.print());
+    public Integer call() throws IOException {
+        environment.out().print(reference ? referencePage() : JsonSchema.print());
         return 0;
+    }
+
+    /** The build copies it from the docs. */
+    private static String referencePage() throws IOException {
+        try (InputStream page = SchemaCommand.class.getResourceAsStream("scenario-reference.md")) {
+            return new String(page.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 }

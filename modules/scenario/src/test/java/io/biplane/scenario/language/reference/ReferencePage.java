@@ -153,7 +153,7 @@ public final class ReferencePage {
     private static String text(String name) {
         try (InputStream in = ReferencePage.class.getResourceAsStream(name)) {
             if (in == null) {
-                throw new IllegalStateException("resource " + name + " is missing from the jar");
+                throw new IllegalStateException("resource " + name + " is missing");
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException unreadable) {
