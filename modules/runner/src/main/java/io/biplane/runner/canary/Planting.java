@@ -49,11 +49,6 @@ public record Planting(Canary canary) implements Driver {
                         + "(" + load.name() + ")");
     }
 
-    /** Whether a check reads the history of such a load. */
-    public static boolean isHistoryChecked(Scenario scenario) {
-        return checked(scenario).isPresent();
-    }
-
     /** The loads of the user's own workloads that no check reads: that is seen without a canary. */
     public static List<String> ownAndUnread(Scenario scenario) {
         List<String> read = scenario.expectations().always().stream()

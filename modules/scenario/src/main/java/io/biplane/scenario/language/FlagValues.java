@@ -34,7 +34,7 @@ final class FlagValues {
             paths.add(new Tree.Scalar(setting.path(), true, position));
             Optional<Tree> next = path.set(changed, value);
             if (next.isEmpty()) {
-                context.report(position, Problem.Kind.MEANING, path.missing(changed));
+                context.mistake(position, path.missing(changed));
                 continue;
             }
             checkCompared(changed, path, value, position, context);
@@ -76,9 +76,8 @@ final class FlagValues {
                     ? !(value instanceof Tree.Scalar && path.covers(compared, tree))
                     : reaches(path, value, compared);
             if (isLost && !(value instanceof Tree.Broken)) {
-                context.report(
+                context.mistake(
                         position,
-                        Problem.Kind.MEANING,
                         "'" + key + "' is compared",
                         "give it one plain value, by that path");
             }

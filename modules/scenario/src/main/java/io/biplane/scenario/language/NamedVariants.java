@@ -10,7 +10,6 @@ import io.biplane.scenario.language.schema.Suggestion;
 import io.biplane.scenario.language.syntax.Overlay;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.model.Variant;
-import io.biplane.scenario.source.Problem;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -34,9 +33,8 @@ public final class NamedVariants {
                 .flatMap(block -> ScenarioKeys.VARIANTS.shape().read(block, context))
                 .orElse(List.of());
         if (named.size() > ScenarioKeys.VARIANTS_MAX) {
-            context.report(
+            context.mistake(
                     named.get(ScenarioKeys.VARIANTS_MAX).position(),
-                    Problem.Kind.MEANING,
                     "the file has " + named.size() + " variants",
                     "at most " + ScenarioKeys.VARIANTS_MAX + "; 'biplane sweep' takes more values");
         }
@@ -60,15 +58,14 @@ public final class NamedVariants {
             KeyPath path = KeyPath.parse(entry.key());
             Optional<Tree> next = path.set(changed, withStepId(path, entry.value()));
             if (isShared(path)) {
-                context.report(
+                context.mistake(
                         entry.position(),
-                        Problem.Kind.MEANING,
                         "a variant cannot set '" + entry.key() + "': all variants share it",
                         path.keys().contains(ScenarioKeys.EXPECT.name())
                                 ? "end an expectation in 'with <variant>'"
                                 : "set it in the file itself");
             } else if (next.isEmpty()) {
-                context.report(entry.position(), Problem.Kind.MEANING, path.missing(changed));
+                context.mistake(entry.position(), path.missing(changed));
             } else {
                 noteDropped(changed, entry, context);
                 changed = next.get();
@@ -130,9 +127,8 @@ public final class NamedVariants {
                     .filter(own -> !path.keys().isEmpty() && KeyPath.parse(own).overlaps(path))
                     .findFirst()
                     .ifPresent(
-                            own -> context.report(
+                            own -> context.mistake(
                                     key.position(),
-                                    Problem.Kind.MEANING,
                                     "variant '" + name + "' sets '" + own + "' too",
                                     "set it in one place, or run another variant with --set variants=NAME"));
         }
@@ -143,9 +139,8 @@ public final class NamedVariants {
         Optional<Tree> values = file.at(KEY, name.text());
         if (values.isEmpty()) {
             List<String> names = names(file);
-            context.report(
+            context.mistake(
                     name.position(),
-                    Problem.Kind.MEANING,
                     "there is no variant '" + name.text() + "'"
                             + Suggestion.hint(name.text(), names),
                     names.isEmpty()

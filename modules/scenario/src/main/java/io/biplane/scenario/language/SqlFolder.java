@@ -125,7 +125,7 @@ final class SqlFolder {
     }
 
     private void refuse(String name, SourcePosition position, String message, String remedy) {
-        context.report(position, Problem.Kind.MEANING, message, remedy);
+        context.mistake(position, message, remedy);
         add(name, new Tree.Broken(position));
     }
 

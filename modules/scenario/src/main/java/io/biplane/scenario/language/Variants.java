@@ -80,9 +80,8 @@ final class Variants {
                 .mapToDouble(compared -> Math.max(1, compared.values().size()))
                 .reduce(variants.size(), (one, other) -> one * other);
         if (count > ScenarioKeys.VARIANTS_MAX) {
-            context.report(
+            context.mistake(
                     compare.get().position(),
-                    Problem.Kind.MEANING,
                     String.format(Locale.ROOT, "compare spans %.0f variants", count),
                     "at most " + ScenarioKeys.VARIANTS_MAX + ": fewer keys or fewer values");
             all = all.stream().map(Compared::first).toList();
@@ -156,26 +155,23 @@ final class Variants {
                 continue;
             }
             if (SEEDS.contains(paths.get(i))) {
-                context.report(
+                context.mistake(
                         key.position(),
-                        Problem.Kind.MEANING,
                         "'" + key.text() + "' cannot be compared: variants have the same seeds",
                         "run the file with --seeds");
                 continue;
             }
             if (path.keys().get(0).equals(ScenarioKeys.TIMELINE.name())
                     && path.end(1).equals(StepKeys.ID.name())) {
-                context.report(
+                context.mistake(
                         key.position(),
-                        Problem.Kind.MEANING,
                         "'" + key.text() + "' cannot be compared: variants have the same ids",
                         "compare another key of the step");
                 continue;
             }
             if (paths.get(i).set(file, key).isEmpty()) {
-                context.report(
+                context.mistake(
                         key.position(),
-                        Problem.Kind.MEANING,
                         "there is nothing at '" + key.text() + "' in this file",
                         "keys joined by dots, such as clusters.east.virtualized");
                 continue;
@@ -237,7 +233,7 @@ final class Variants {
     }
 
     private static void report(Tree.Scalar at, String message, ReadContext context) {
-        context.report(at.position(), Problem.Kind.MEANING, message, "leave one of them out");
+        context.mistake(at.position(), message, "leave one of them out");
     }
 
     /** Gives each a name that any file system takes, and that none of the others has. */

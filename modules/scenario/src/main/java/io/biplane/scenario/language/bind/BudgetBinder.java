@@ -6,7 +6,6 @@ import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.NodeSpec;
-import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.FaultBudget.Quiet;
@@ -28,19 +27,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Binds what faults may do, and finds steps that could never have leave to begin. */
-final class BudgetBinder {
+record BudgetBinder(Fields fields, long horizonNanos, ReadContext context) {
     /** Voters of system ranges where the nodes suffice. Source: num_replicas of their zones. */
     private static final int SYSTEM_VOTERS = 5;
-
-    private final Fields fields;
-    private final long horizonNanos;
-    private final ReadContext context;
-
-    BudgetBinder(Fields fields, long horizonNanos, ReadContext context) {
-        this.fields = fields;
-        this.horizonNanos = horizonNanos;
-        this.context = context;
-    }
 
     FaultBudget bind() {
         List<Quiet> quiet = quiet();
@@ -289,6 +278,6 @@ final class BudgetBinder {
     }
 
     private void report(SourcePosition position, String message, String remedy) {
-        context.report(position, Problem.Kind.MEANING, message, remedy);
+        context.mistake(position, message, remedy);
     }
 }

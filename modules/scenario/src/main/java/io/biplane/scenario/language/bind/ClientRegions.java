@@ -4,7 +4,6 @@ import io.biplane.scenario.language.grammar.LoadKeys;
 import io.biplane.scenario.language.schema.Fields;
 import io.biplane.scenario.language.schema.MapShape;
 import io.biplane.scenario.model.LoadSpec;
-import io.biplane.scenario.source.Problem;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -91,8 +90,7 @@ final class ClientRegions {
     }
 
     private static List<String> refuse(Fields load, Known known, String message, String remedy) {
-        known.context()
-                .report(load.position(LoadKeys.REGIONS), Problem.Kind.MEANING, message, remedy);
+        known.context().mistake(load.position(LoadKeys.REGIONS), message, remedy);
         return List.of();
     }
 }

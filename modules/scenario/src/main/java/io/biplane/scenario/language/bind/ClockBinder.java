@@ -6,7 +6,6 @@ import io.biplane.scenario.language.schema.Fields;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.model.ClockSpec;
 import io.biplane.scenario.model.ClusterSpec;
-import io.biplane.scenario.source.Problem;
 import io.biplane.settings.kv.ClockLimits;
 import io.biplane.settings.kv.ClockText;
 import io.biplane.settings.kv.KvConfig;
@@ -16,13 +15,7 @@ import io.biplane.settings.kv.KvConfig.LivenessTimings;
 import java.util.List;
 
 /** Binds {@code clocks}: a limit with which no lease can be held is a mistake of the file. */
-final class ClockBinder {
-    private final ReadContext context;
-
-    ClockBinder(ReadContext context) {
-        this.context = context;
-    }
-
+record ClockBinder(ReadContext context) {
     /** The clocks, with the limit's default in place of one that cannot be. */
     ClockSpec bind(Fields fields, List<ClusterSpec> clusters, TimingBinder timings) {
         long limitNanos = fields.value(EnvironmentKeys.MAX_OFFSET);
@@ -64,9 +57,8 @@ final class ClockBinder {
     }
 
     private boolean refuse(Fields fields, String why) {
-        context.report(
+        context.mistake(
                 fields.position(EnvironmentKeys.MAX_OFFSET),
-                Problem.Kind.MEANING,
                 "max_offset cannot be "
                         + ClockText.duration(fields.value(EnvironmentKeys.MAX_OFFSET)) + ": "
                         + why);

@@ -12,7 +12,6 @@ import io.biplane.scenario.model.PreloadSpec;
 import io.biplane.scenario.model.SettingSpec;
 import io.biplane.scenario.model.StorageSpec;
 import io.biplane.scenario.model.VirtualClusterSpec;
-import io.biplane.scenario.source.Problem;
 import io.biplane.settings.version.Releases;
 
 import java.util.ArrayList;
@@ -23,16 +22,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Binds one cluster. */
-final class ClusterBinder {
+record ClusterBinder(ReadContext context, Streams streams) {
     static final String DEFAULT_VIRTUAL_CLUSTER = "main";
-
-    private final ReadContext context;
-    private final Streams streams;
-
-    ClusterBinder(ReadContext context, Streams streams) {
-        this.streams = streams;
-        this.context = context;
-    }
 
     /**
      * The cluster, or empty when its keys had problems; what can be judged all the same is
@@ -103,14 +94,12 @@ final class ClusterBinder {
                 ? fields.value(ClusterKeys.NODES)
                 : Integer.MAX_VALUE;
         if (replication % 2 == 0) {
-            context.report(
+            context.mistake(
                     fields.position(ClusterKeys.REPLICATION),
-                    Problem.Kind.MEANING,
                     "replication has to be odd, is " + replication);
         } else if (replication > nodes && fields.isChanged(ClusterKeys.REPLICATION)) {
-            context.report(
+            context.mistake(
                     fields.position(ClusterKeys.REPLICATION),
-                    Problem.Kind.MEANING,
                     "replication " + replication + " needs " + replication
                             + " nodes, and there are " + nodes);
         }
@@ -121,9 +110,8 @@ final class ClusterBinder {
                 fields.optional(ClusterKeys.LOCALITIES).orElse(List.of())) {
             if (!names.mayHaveNode(place.key())) {
                 int count = names.nodeCount().orElseThrow();
-                context.report(
+                context.mistake(
                         place.position(),
-                        Problem.Kind.MEANING,
                         "there is no node '" + place.key() + "': the cluster has " + count
                                 + " nodes",
                         "nodes are n1 to n" + count);
@@ -149,9 +137,8 @@ final class ClusterBinder {
                 fields.value(ClusterKeys.REGIONS).stream().distinct().toList();
         for (String region : regions) {
             if (nodes.stream().noneMatch(node -> node.region().equals(region))) {
-                context.report(
+                context.mistake(
                         fields.position(ClusterKeys.REGIONS),
-                        Problem.Kind.MEANING,
                         "region '" + region + "' has no node: there are " + nodes.size()
                                 + ", dealt to " + regions.size() + " regions",
                         nodes.size() < regions.size()
@@ -167,9 +154,8 @@ final class ClusterBinder {
         if (all.size() > 1
                 && Stream.of(ClusterKeys.ONE_VIRTUAL_CLUSTER, ClusterKeys.VIRTUALIZED)
                         .allMatch(key -> fields.isSure(key) && fields.value(key))) {
-            context.report(
+            context.mistake(
                     all.get(1).position(),
-                    Problem.Kind.MEANING,
                     "'" + all.get(1).key()
                             + "' is a second virtual cluster, and 'one_virtual_cluster' is true",
                     "remove it, or remove 'one_virtual_cluster'");
@@ -180,9 +166,8 @@ final class ClusterBinder {
         for (MapShape.Named<String, Fields> entry :
                 fields.optional(ClusterKeys.VIRTUAL_CLUSTERS).orElse(List.of())) {
             if (entry.key().equals(Known.SYSTEM)) {
-                context.report(
+                context.mistake(
                         entry.position(),
-                        Problem.Kind.MEANING,
                         "'system' is the system virtual cluster, which every cluster has",
                         "its settings stand under the cluster's own 'settings'");
                 continue;
@@ -203,15 +188,13 @@ final class ClusterBinder {
     private void checkFullBackup(Fields fields) {
         fields.optional(ClusterKeys.FULL_BACKUP).ifPresent(uri -> {
             if (!uri.startsWith("s3://")) {
-                context.report(
+                context.mistake(
                         fields.position(ClusterKeys.FULL_BACKUP),
-                        Problem.Kind.MEANING,
                         "'full_backup' needs a collection in the object store",
                         "write it like s3://backups/main");
             } else if (!fields.has(ClusterKeys.DATA) && fields.isSure(ClusterKeys.DATA)) {
-                context.report(
+                context.mistake(
                         fields.position(ClusterKeys.FULL_BACKUP),
-                        Problem.Kind.MEANING,
                         "'full_backup' is a backup of preloaded data, and there is none",
                         "add a size such as data: 500GB, or use a backup step");
             }
@@ -224,9 +207,8 @@ final class ClusterBinder {
             for (SettingSpec setting : settings(entry.value(), ClusterKeys.VIRTUAL_SETTINGS)) {
                 String first = values.computeIfAbsent(setting.name(), name -> setting.value());
                 if (!first.equals(setting.value())) {
-                    context.report(
+                    context.mistake(
                             setting.position(),
-                            Problem.Kind.MEANING,
                             "with 'virtualized: false' all virtual clusters are one, and another sets '"
                                     + setting.name() + "' to " + first,
                             "write the same value in each");
@@ -239,9 +221,8 @@ final class ClusterBinder {
         entry.value()
                 .optional(ClusterKeys.VIRTUAL_VERSION)
                 .filter(own -> !version.isAtLeast(own))
-                .ifPresent(own -> context.report(
+                .ifPresent(own -> context.mistake(
                         entry.value().position(ClusterKeys.VIRTUAL_VERSION),
-                        Problem.Kind.MEANING,
                         "virtual cluster '" + entry.key() + "' cannot be ahead of its cluster: "
                                 + own + " is above " + version));
         entry.value()

@@ -4,7 +4,6 @@ import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.schema.Suggestion;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.NodeSpec;
-import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.Verb;
@@ -52,9 +51,8 @@ record Clusters(List<ClusterNames> names, List<ClusterSpec> bound, ReadContext c
             return Optional.of(found(names.get(0), name));
         }
         List<ClusterNames> fitting = names.stream().filter(has).toList();
-        return context.report(
+        return context.mistake(
                 position,
-                Problem.Kind.MEANING,
                 "'" + written + "' does not say of which cluster it is",
                 "write "
                         + (fitting.isEmpty() ? names : fitting)
@@ -78,9 +76,8 @@ record Clusters(List<ClusterNames> names, List<ClusterSpec> bound, ReadContext c
                 names.stream().filter(one -> one.cluster().equals(cluster)).findFirst();
         if (found.isEmpty() && !names.isEmpty()) {
             List<String> known = names.stream().map(ClusterNames::cluster).toList();
-            context.report(
+            context.mistake(
                     position,
-                    Problem.Kind.MEANING,
                     "there is no cluster '" + cluster + "'" + Suggestion.hint(cluster, known),
                     "known: " + String.join(", ", known));
         }

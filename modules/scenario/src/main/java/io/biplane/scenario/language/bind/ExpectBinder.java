@@ -17,7 +17,6 @@ import io.biplane.scenario.model.Expectations;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Variant;
 import io.biplane.scenario.model.WorkloadSpec;
-import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.FaultBudget;
@@ -140,9 +139,8 @@ final class ExpectBinder {
                             other.isOfSameProperty(check) && other.demand() != check.demand())
                     .findFirst()
                     .ifPresent(other -> known.context()
-                            .report(
+                            .mistake(
                                     check.position(),
-                                    Problem.Kind.MEANING,
                                     "'" + check.label() + "' contradicts '" + other.label() + "'",
                                     "keep one, or give each its variant: 'with <key>=<value>'"));
         }
@@ -151,9 +149,8 @@ final class ExpectBinder {
     private void checkLoad(Check check) {
         if (check.kind() == Check.Kind.STANDBY_EQUAL && known.streams().names().isEmpty()) {
             known.context()
-                    .report(
+                    .mistake(
                             check.position(),
-                            Problem.Kind.MEANING,
                             "'standby_equal' checks replication streams, and the file has none",
                             "add streams: { dr: { from: east.main, to: west.main } }");
         }
@@ -270,9 +267,8 @@ final class ExpectBinder {
                 .distinct()
                 .toList();
         known.context()
-                .report(
+                .mistake(
                         position,
-                        Problem.Kind.MEANING,
                         (label.contains("=") ? "'compare' has" : "there is") + " no variant '"
                                 + label + "'" + Suggestion.hint(label, labels),
                         labels.isEmpty()
@@ -387,9 +383,8 @@ final class ExpectBinder {
         String place = scope.virtualCluster().get();
         if (!(metric instanceof Metric.OfLoad ofLoad)) {
             known.context()
-                    .report(
+                    .mistake(
                             position,
-                            Problem.Kind.MEANING,
                             "'" + metric.text() + "' is of no virtual cluster: 'for " + place
                                     + "' is about operations of loads",
                             "write it in a scope without 'for " + place + "'");
@@ -408,9 +403,8 @@ final class ExpectBinder {
         }
         String home = elsewhere.get().virtualCluster();
         known.context()
-                .report(
+                .mistake(
                         position,
-                        Problem.Kind.MEANING,
                         "load '" + ofLoad.load() + "' lives in virtual cluster '" + home
                                 + "', so it has no operations in '" + place + "'",
                         "write 'for " + home + "'; that there are none is '" + ofLoad.load()
@@ -441,9 +435,8 @@ final class ExpectBinder {
         }
         if (text.unit().get() != metric.unit()) {
             known.context()
-                    .report(
+                    .mistake(
                             position,
-                            Problem.Kind.MEANING,
                             "'" + metric.text() + "' is " + metric.unit().words() + ", so '"
                                     + text.text().substring(text.text().indexOf(' ') + 1)
                                     + "' cannot be its bound",
@@ -454,6 +447,6 @@ final class ExpectBinder {
     }
 
     private void report(SourcePosition position, String message) {
-        known.context().report(position, Problem.Kind.MEANING, message);
+        known.context().mistake(position, message);
     }
 }

@@ -11,7 +11,6 @@ import io.biplane.scenario.model.StreamSpec;
 import io.biplane.scenario.model.VirtualClusterSpec;
 import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.scenario.model.ZoneSpec;
-import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.RangeRef;
 import io.biplane.scenario.timeline.Target;
@@ -60,7 +59,7 @@ record Known(
     }
 
     private void report(SourcePosition position, String message, String remedy) {
-        context.report(position, Problem.Kind.MEANING, message, remedy);
+        context.mistake(position, message, remedy);
     }
 
     private static String abbreviated(List<String> known) {
@@ -173,9 +172,8 @@ record Known(
         List<String> operations = ClientRegions.withRegions(load, workload.operations());
         String operation = metric.operation().get();
         if (!operations.contains(operation)) {
-            context.report(
+            context.mistake(
                     position,
-                    Problem.Kind.MEANING,
                     "workload " + workload.word() + " has no operation '" + operation + "'"
                             + Suggestion.hint(operation, operations));
         }
@@ -203,10 +201,8 @@ record Known(
     void checkId(String id, String key, SourcePosition position) {
         checkStep(id, position);
         if (verbs.contains(id) && !stepIds.contains(id)) {
-            context.report(
-                    position,
-                    Problem.Kind.MEANING,
-                    "'" + key + "' takes the id of a step, and '" + id + "' is a verb");
+            context.mistake(
+                    position, "'" + key + "' takes the id of a step, and '" + id + "' is a verb");
         }
     }
 
@@ -237,9 +233,8 @@ record Known(
                 missing(coordinator.position(), "job type or stream", coordinator.job(), jobs);
             }
         } else if (written instanceof Target.Clients) {
-            context.report(
+            context.mistake(
                     written.position(),
-                    Problem.Kind.MEANING,
                     "'" + written + "' is no node",
                     "it stands at one end of links: in partition, one_way, slow_network, hold_packets"
                             + " or drop_connections; see also pause_clients");
@@ -282,9 +277,8 @@ record Known(
     private Target gateway(Target.Gateway gateway) {
         Optional<LoadSpec> load = checkLoad(gateway.load(), gateway.position());
         if (load.isPresent() && gateway.clientNumber() > load.get().clients()) {
-            context.report(
+            context.mistake(
                     gateway.position(),
-                    Problem.Kind.MEANING,
                     "load '" + gateway.load() + "' has " + load.get().clients()
                             + " clients, so there is no client " + gateway.clientNumber());
         }

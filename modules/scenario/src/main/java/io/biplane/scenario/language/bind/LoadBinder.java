@@ -10,13 +10,12 @@ import io.biplane.scenario.language.types.OwnClasses;
 import io.biplane.scenario.model.Arrivals;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.WorkloadSpec;
-import io.biplane.scenario.source.Problem;
 
 import java.util.List;
 import java.util.Optional;
 
 /** Binds one load. */
-final class LoadBinder {
+record LoadBinder(Known known, SqlBinder sql, long horizonNanos) {
     /** Operations per second of an open load that names no rate. Our choice. */
     private static final double DEFAULT_RATE = 100;
 
@@ -26,21 +25,11 @@ final class LoadBinder {
      */
     private static final long OPEN_RATE_MAX = 1_000_000;
 
-    private final Known known;
     /** Larger values are declared. */
     private static final int REAL_VALUE_BYTES_MAX = 1 << 20;
 
     /** Room for a value's name and its filler. */
     private static final int DECLARED_VALUE_BYTES_MIN = 128;
-
-    private final SqlBinder sql;
-    private final long horizonNanos;
-
-    LoadBinder(Known known, SqlBinder sql, long horizonNanos) {
-        this.sql = sql;
-        this.known = known;
-        this.horizonNanos = horizonNanos;
-    }
 
     /** The load, or empty when its keys had problems. */
     Optional<LoadSpec> bind(MapShape.Named<String, Fields> entry) {
@@ -93,9 +82,8 @@ final class LoadBinder {
             List<String> names =
                     known.clusters().names().stream().map(ClusterNames::cluster).toList();
             known.context()
-                    .report(
+                    .mistake(
                             entry.position(),
-                            Problem.Kind.MEANING,
                             "load '" + entry.key() + "' does not say to which cluster it goes",
                             "add cluster: " + String.join(", or cluster: ", names));
             return name;
@@ -112,9 +100,8 @@ final class LoadBinder {
         int bytes = fields.value(WorkloadKeys.VALUE_BYTES);
         if (isDeclared(fields) ? bytes < DECLARED_VALUE_BYTES_MIN : bytes > REAL_VALUE_BYTES_MAX) {
             known.context()
-                    .report(
+                    .mistake(
                             fields.position(WorkloadKeys.DECLARED),
-                            Problem.Kind.MEANING,
                             isDeclared(fields)
                                     ? "a declared value has 128B to 16MiB"
                                     : "a real value has 16B to 1MiB",
@@ -170,9 +157,8 @@ final class LoadBinder {
         for (SchemaKey<?> key : WorkloadKeys.foreignTo(workload.kind())) {
             if (fields.isChanged(key)) {
                 known.context()
-                        .report(
+                        .mistake(
                                 fields.position(key),
-                                Problem.Kind.MEANING,
                                 "workload " + workload.word() + " has no '" + key.name() + "'",
                                 "leave it out, or set workload: "
                                         + String.join(" or ", WorkloadKeys.kindsWith(key)));
@@ -184,16 +170,12 @@ final class LoadBinder {
         fields.optional(LoadKeys.RATE)
                 .filter(rate -> rate == 0)
                 .ifPresent(rate -> known.context()
-                        .report(
-                                fields.position(LoadKeys.RATE),
-                                Problem.Kind.MEANING,
-                                "a rate of 0/s gives no load"));
+                        .mistake(fields.position(LoadKeys.RATE), "a rate of 0/s gives no load"));
         if (fields.value(LoadKeys.MODEL) == Arrivals.Model.OPEN
                 && fields.optional(LoadKeys.RATE).orElse(DEFAULT_RATE) > OPEN_RATE_MAX) {
             known.context()
-                    .report(
+                    .mistake(
                             fields.position(LoadKeys.RATE),
-                            Problem.Kind.MEANING,
                             "the rate of an open load is limited to " + OPEN_RATE_MAX + "/s",
                             "lower it, or set model: closed to send as fast as the cluster answers");
         }
@@ -202,9 +184,8 @@ final class LoadBinder {
     private void checkTimeout(Fields fields) {
         if (fields.value(LoadKeys.TIMEOUT) == 0) {
             known.context()
-                    .report(
+                    .mistake(
                             fields.position(LoadKeys.TIMEOUT),
-                            Problem.Kind.MEANING,
                             "with a timeout of 0s every operation is given up",
                             "for clients that wait to the end, set timeout: "
                                     + DurationText.print(horizonNanos));
@@ -221,9 +202,8 @@ final class LoadBinder {
         int others = fields.value(key);
         if (reads + others > 100) {
             known.context()
-                    .report(
+                    .mistake(
                             fields.position(key),
-                            Problem.Kind.MEANING,
                             reads + " % reads and " + others + " % " + what
                                     + " are more than 100 %",
                             "set " + key.name() + ": " + (100 - reads) + ", or lower read_percent");
@@ -235,9 +215,8 @@ final class LoadBinder {
         int clients = fields.value(LoadKeys.CLIENTS);
         if (!only.isEmpty() && fields.value(LoadKeys.MODEL) == Arrivals.Model.CLOSED) {
             known.context()
-                    .report(
+                    .mistake(
                             fields.position(LoadKeys.ONLY),
-                            Problem.Kind.MEANING,
                             "a closed load has no operations that could be named: when one is due"
                                     + " depends on the answers before",
                             "leave 'only' out, or set model: open");
@@ -246,9 +225,8 @@ final class LoadBinder {
                 .filter(operations -> operations.client() > clients)
                 .findFirst()
                 .ifPresent(operations -> known.context()
-                        .report(
+                        .mistake(
                                 fields.position(LoadKeys.ONLY),
-                                Problem.Kind.MEANING,
                                 "there is no client " + operations.client() + ": the load has "
                                         + clients));
     }
@@ -257,32 +235,28 @@ final class LoadBinder {
         long from = fields.value(LoadKeys.FROM);
         if (fields.has(LoadKeys.UNTIL) && until <= from) {
             known.context()
-                    .report(
+                    .mistake(
                             fields.position(LoadKeys.UNTIL),
-                            Problem.Kind.MEANING,
                             "the load ends at " + DurationText.print(until)
                                     + ", before it begins at " + DurationText.print(from));
         } else if (until > horizonNanos) {
             known.context()
-                    .report(
+                    .mistake(
                             fields.position(LoadKeys.UNTIL),
-                            Problem.Kind.MEANING,
                             "the load ends at " + DurationText.print(until) + ", after the horizon "
                                     + DurationText.print(horizonNanos),
                             "leave 'until' out, or set horizon: " + DurationText.print(until));
         } else if (from >= horizonNanos) {
             known.context()
-                    .report(
+                    .mistake(
                             fields.position(LoadKeys.FROM),
-                            Problem.Kind.MEANING,
                             "the load begins at " + DurationText.print(from)
                                     + ", not before the horizon "
                                     + DurationText.print(horizonNanos));
         } else if (fields.value(LoadKeys.RAMP) > until - from) {
             known.context()
-                    .report(
+                    .mistake(
                             fields.position(LoadKeys.RAMP),
-                            Problem.Kind.MEANING,
                             "the load lasts " + DurationText.print(until - from)
                                     + ", and its rate would rise for "
                                     + DurationText.print(fields.value(LoadKeys.RAMP)));

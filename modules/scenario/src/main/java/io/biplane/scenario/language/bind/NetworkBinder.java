@@ -6,7 +6,6 @@ import io.biplane.scenario.language.schema.Fields;
 import io.biplane.scenario.language.schema.MapShape;
 import io.biplane.scenario.model.NetworkSpec;
 import io.biplane.scenario.model.NetworkSpec.RegionPair;
-import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 
 import org.jspecify.annotations.NullMarked;
@@ -16,20 +15,13 @@ import java.util.List;
 
 /** Binds the section {@code network}. */
 @NullMarked
-final class NetworkBinder {
-    private final Known known;
-
-    NetworkBinder(Known known) {
-        this.known = known;
-    }
-
+record NetworkBinder(Known known) {
     NetworkSpec bind(Fields fields) {
         if (!fields.isBroken(EnvironmentKeys.RTO_MIN)
                 && fields.value(EnvironmentKeys.RTO_MIN) <= 0) {
             known.context()
-                    .report(
+                    .mistake(
                             fields.position(EnvironmentKeys.RTO_MIN),
-                            Problem.Kind.MEANING,
                             "rto_min cannot be 0s: it must be above 0s");
         }
         return new NetworkSpec(
@@ -61,9 +53,8 @@ final class NetworkBinder {
     private void check(RegionPair pair, List<RegionPair> earlier, SourcePosition position) {
         if (pair.one().equals(pair.other())) {
             known.context()
-                    .report(
+                    .mistake(
                             position,
-                            Problem.Kind.MEANING,
                             "region '" + pair.one() + "' is paired with itself",
                             "set within_zone and between_zones for the links inside a region");
             return;
@@ -73,9 +64,8 @@ final class NetworkBinder {
                 .anyMatch(given ->
                         given.one().equals(pair.other()) && given.other().equals(pair.one()))) {
             known.context()
-                    .report(
+                    .mistake(
                             position,
-                            Problem.Kind.MEANING,
                             "the latency between '" + pair.one() + "' and '" + pair.other()
                                     + "' is given twice",
                             "remove one; a latency applies in both directions");

@@ -2,7 +2,6 @@ package io.biplane.scenario.language.bind;
 
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.types.DurationText;
-import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Remedies;
@@ -253,6 +252,6 @@ final class NodeWalk {
     }
 
     private void report(Event event, String message, String remedy) {
-        context.report(event.step().position(), Problem.Kind.MEANING, message, remedy);
+        context.mistake(event.step().position(), message, remedy);
     }
 }

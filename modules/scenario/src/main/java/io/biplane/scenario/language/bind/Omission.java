@@ -8,7 +8,6 @@ import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.model.Expectations;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
-import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.timeline.MarkVerb;
 import io.biplane.scenario.timeline.Remedies;
 import io.biplane.scenario.timeline.TimelineStep;
@@ -25,15 +24,7 @@ import java.util.TreeSet;
  * bounds on its window, and {@code sometimes}, which tells what the whole timeline exercises,
  * unless it is written for the value of one of these two keys that leaves all that out.
  */
-final class Omission {
-    private final List<TimelineStep> all;
-    private final List<TimelineStep> kept;
-
-    private Omission(List<TimelineStep> all, List<TimelineStep> kept) {
-        this.all = all;
-        this.kept = kept;
-    }
-
+record Omission(List<TimelineStep> all, List<TimelineStep> kept) {
     /**
      * What is left of a timeline.
      *
@@ -66,7 +57,7 @@ final class Omission {
         String text = "the timeline has no " + String.join(" or ", named)
                 + ", so all its steps are left out; it has: " + String.join(", ", has);
         if (file.value(ScenarioKeys.STRICT)) {
-            context.report(file.position(ScenarioKeys.FAULTS), Problem.Kind.MEANING, text);
+            context.mistake(file.position(ScenarioKeys.FAULTS), text);
         } else {
             context.note(file.position(ScenarioKeys.FAULTS), text);
         }
@@ -110,9 +101,8 @@ final class Omission {
             if (label.flatMap(this::alone)
                     .filter(own -> own.kept.size() < all.size() && !own.makesSense(bound))
                     .isPresent()) {
-                context.report(
+                context.mistake(
                         bound.position(),
-                        Problem.Kind.MEANING,
                         "no variant checks this: with " + label.get() + " its step is left out",
                         "write 'overall', or name a variant that has the step");
             }

@@ -6,7 +6,6 @@ import io.biplane.scenario.language.schema.MapShape;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.StorageSpec.Pin;
-import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.RangeRef;
 
@@ -19,19 +18,9 @@ import java.util.stream.Stream;
  * Binds what a cluster says of single ranges' replicas. Whether the ranges exist is known once the
  * loads are: {@link Known#checkPin}.
  */
-final class PinBinder {
+record PinBinder(ReadContext context, ClusterNames names, Fields cluster) {
     /** Replicas of system ranges where the nodes suffice; see the key {@code replication}. */
     private static final int SYSTEM_REPLICATION = 5;
-
-    private final ReadContext context;
-    private final ClusterNames names;
-    private final Fields cluster;
-
-    PinBinder(ReadContext context, ClusterNames names, Fields cluster) {
-        this.context = context;
-        this.names = names;
-        this.cluster = cluster;
-    }
 
     private List<MapShape.Named<RangeRef, Fields>> written() {
         return cluster.optional(ClusterKeys.REPLICAS).orElse(List.of());
@@ -108,7 +97,7 @@ final class PinBinder {
     }
 
     private void report(SourcePosition position, String message, String remedy) {
-        context.report(position, Problem.Kind.MEANING, message, remedy);
+        context.mistake(position, message, remedy);
     }
 
     /** What is pinned, of a cluster without problems. */

@@ -34,7 +34,6 @@ import io.biplane.scenario.model.ProcessSpec;
 import io.biplane.scenario.model.RunTimes;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.Variant;
-import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.FaultBudget;
 import io.biplane.scenario.timeline.StepTrigger;
@@ -336,9 +335,8 @@ public final class ScenarioBinder {
                     && one.fromNanos().equals(next.fromNanos())
                     && one.isOfAll() == next.isOfAll()
                     && next.first() <= one.last()) {
-                context.report(
+                context.mistake(
                         fields.position(ScenarioKeys.DECISIONS),
-                        Problem.Kind.MEANING,
                         one + " and " + next + " both override random choice " + next.first(),
                         "name each random choice once");
             }
@@ -357,9 +355,8 @@ public final class ScenarioBinder {
     private ProcessSpec.Balancer balancer(Fields fields) {
         long checkNanos = fields.value(EnvironmentKeys.CHECK_INTERVAL);
         if (checkNanos == 0) {
-            context.report(
+            context.mistake(
                     fields.position(EnvironmentKeys.CHECK_INTERVAL),
-                    Problem.Kind.MEANING,
                     "check_interval cannot be 0s: a balancer would do nothing else",
                     "HAProxy's default is 2s");
         }
@@ -473,10 +470,8 @@ public final class ScenarioBinder {
                 .orElse(step.position());
         String group = StepIds.group(id);
         if (ids.contains(id) || ids.contains(group) || ids.contains(id + "#1")) {
-            context.report(
-                    position,
-                    Problem.Kind.MEANING,
-                    "two steps have the id '" + (ids.contains(id) ? id : group) + "'");
+            context.mistake(
+                    position, "two steps have the id '" + (ids.contains(id) ? id : group) + "'");
         }
         ids.add(id);
     }

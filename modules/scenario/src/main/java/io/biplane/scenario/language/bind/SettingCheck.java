@@ -8,7 +8,6 @@ import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.SettingSpec;
 import io.biplane.scenario.model.VirtualClusterSpec;
-import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.ProcessVerb;
@@ -38,7 +37,7 @@ import java.util.stream.Stream;
  * Checks cluster settings against the modelled system's registry: name, value, and where they may
  * be set.
  */
-final class SettingCheck {
+record SettingCheck(ReadContext context) {
     private static final int SUGGESTIONS_MAX = 3;
     private static final List<String> COMMON_WORDS =
             List.of("kv", "sql", "server", "enabled", "cluster", "max", "min");
@@ -53,12 +52,6 @@ final class SettingCheck {
     private static final Pattern OF_OPERATIONS = Pattern.compile(
             "version|physical_replication\\..*|cluster\\..*|server\\.shutdown\\.initial_wait");
 
-    private final ReadContext context;
-
-    SettingCheck(ReadContext context) {
-        this.context = context;
-    }
-
     /**
      * Reports what is wrong with setting it in that virtual cluster.
      *
@@ -68,9 +61,8 @@ final class SettingCheck {
         SourcePosition position = setting.position();
         Optional<SettingDefinition> found = SettingsRegistry.instance().find(setting.name());
         if (found.isEmpty()) {
-            context.report(
+            context.mistake(
                     position,
-                    Problem.Kind.MEANING,
                     "there is no cluster setting '" + setting.name() + "'" + hint(setting.name()));
             return;
         }
@@ -83,9 +75,8 @@ final class SettingCheck {
                                 + "' is stored and shown, but has no effect in the simulation; it needs "
                                 + mechanism));
         if (!Known.isSystem(virtualCluster) && found.get().scope() != SettingScope.APPLICATION) {
-            context.report(
+            context.mistake(
                     position,
-                    Problem.Kind.MEANING,
                     "setting '" + setting.name() + "' is " + found.get().scope()
                             + ", so virtual cluster '" + virtualCluster + "' cannot set it",
                     "set it in the system virtual cluster: " + inSystem);
@@ -93,9 +84,8 @@ final class SettingCheck {
         try {
             found.get().canonical(setting.value());
         } catch (RuntimeException wrong) {
-            context.report(
+            context.mistake(
                     position,
-                    Problem.Kind.MEANING,
                     "setting '" + setting.name() + "' cannot be '" + setting.value() + "': "
                             + wrong.getMessage());
         }
@@ -106,18 +96,14 @@ final class SettingCheck {
      */
     void checkAtStart(SettingSpec setting, ClusterVersion active) {
         if (setting.name().equals(SettingNames.VERSION)) {
-            context.report(
+            context.mistake(
                     setting.position(),
-                    Problem.Kind.MEANING,
                     "'version' is not set among the settings",
                     "write it beside 'settings', or use a 'finalize' step");
         } else if (setting.name().equals(SettingNames.PRESERVE_DOWNGRADE)) {
             VersionRules.refusalToPreserve(setting.value(), active)
-                    .ifPresent(why -> context.report(
-                            setting.position(),
-                            Problem.Kind.MEANING,
-                            why,
-                            "it names the version to stay at: " + active));
+                    .ifPresent(why -> context.mistake(
+                            setting.position(), why, "it names the version to stay at: " + active));
         }
     }
 
@@ -203,7 +189,7 @@ final class SettingCheck {
         try {
             RateLimits.of(setting -> initial(setting.name(), written))
                     .problem()
-                    .ifPresent(why -> context.report(position, Problem.Kind.MEANING, why));
+                    .ifPresent(why -> context.mistake(position, why));
         } catch (IllegalArgumentException reported) {
             return;
         }

@@ -19,7 +19,6 @@ import io.biplane.scenario.script.Script;
 import io.biplane.scenario.script.ScriptParser;
 import io.biplane.scenario.script.SqlFile;
 import io.biplane.scenario.source.Note;
-import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 
 import org.jspecify.annotations.NullMarked;
@@ -209,9 +208,8 @@ final class SqlBinder {
         Set<String> labels = new TreeSet<>();
         for (Check check : checks) {
             if (check.invariant().isPresent() && !labels.add(check.label())) {
-                context.report(
+                context.mistake(
                         check.position(),
-                        Problem.Kind.MEANING,
                         "two checks are called " + check.label(),
                         "give this one its own name, such as name: totals agree");
             }
@@ -219,6 +217,6 @@ final class SqlBinder {
     }
 
     private void report(SourcePosition position, String message, String remedy) {
-        context.report(position, Problem.Kind.MEANING, message, remedy);
+        context.mistake(position, message, remedy);
     }
 }

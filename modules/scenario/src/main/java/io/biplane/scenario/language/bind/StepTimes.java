@@ -4,7 +4,6 @@ import io.biplane.scenario.expect.Scope;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.LoadSpec;
-import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.MarkVerb;
 import io.biplane.scenario.timeline.NetworkFault;
@@ -64,9 +63,8 @@ final class StepTimes {
         if (window instanceof Scope.During during) {
             List<TimelineStep> meant = TimelineStep.meant(during.step(), steps);
             if (!meant.isEmpty() && meant.stream().allMatch(StepTimes::isOverAtOnce)) {
-                context.report(
+                context.mistake(
                         position,
-                        Problem.Kind.MEANING,
                         "'" + during.step()
                                 + "' is over as soon as it fires, so nothing can be measured"
                                 + " during it",
@@ -186,11 +184,8 @@ final class StepTimes {
                 + "' there is nothing left to measure: it ";
         String horizon = DurationText.print(horizonNanos);
         if (lastsOn) {
-            context.report(
-                    position,
-                    Problem.Kind.MEANING,
-                    left + "lasts until the horizon " + horizon,
-                    "give the step a 'for'");
+            context.mistake(
+                    position, left + "lasts until the horizon " + horizon, "give the step a 'for'");
         } else {
             context.reportShortHorizon(
                     position,

@@ -4,7 +4,6 @@ import io.biplane.scenario.language.grammar.StreamKeys;
 import io.biplane.scenario.language.schema.Fields;
 import io.biplane.scenario.language.schema.MapShape;
 import io.biplane.scenario.language.types.DurationText;
-import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.Target;
 
@@ -118,6 +117,6 @@ final class StreamLint {
     }
 
     private void report(SourcePosition position, String message, String remedy) {
-        known.context().report(position, Problem.Kind.MEANING, message, remedy);
+        known.context().mistake(position, message, remedy);
     }
 }

@@ -6,7 +6,6 @@ import io.biplane.scenario.language.grammar.StepKeys;
 import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.grammar.VerbShape;
 import io.biplane.scenario.language.schema.Fields;
-import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.Condition;
 import io.biplane.scenario.timeline.StepTrigger;
@@ -122,15 +121,14 @@ record TimelineBinder(Known known) {
         }
         if (step.has(StepKeys.FOR) && !verb.facts().takesFor()) {
             known.context()
-                    .report(
+                    .mistake(
                             step.position(StepKeys.FOR),
-                            Problem.Kind.MEANING,
                             "'" + verb.name() + "' ends by itself and takes no 'for'",
                             "verbs that last: " + String.join(", ", VerbKeys.wordsWithFor()));
         }
     }
 
     private void report(SourcePosition position, String message) {
-        known.context().report(position, Problem.Kind.MEANING, message);
+        known.context().mistake(position, message);
     }
 }

@@ -7,7 +7,6 @@ import io.biplane.scenario.language.schema.Suggestion;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.VirtualClusterSpec;
-import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.Condition;
@@ -461,6 +460,6 @@ final class TimelineCheck {
     }
 
     private void report(SourcePosition position, String message, String remedy) {
-        context.report(position, Problem.Kind.MEANING, message, remedy);
+        context.mistake(position, message, remedy);
     }
 }

@@ -6,7 +6,6 @@ import io.biplane.scenario.language.schema.Fields;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.schema.SchemaKey;
 import io.biplane.scenario.model.ProcessSpec;
-import io.biplane.scenario.source.Problem;
 import io.biplane.settings.kv.ClockLimits;
 import io.biplane.settings.kv.ClockText;
 import io.biplane.settings.kv.KvConfig;
@@ -173,10 +172,7 @@ final class TimingBinder {
     }
 
     private boolean refuse(SchemaKey<?> key, String value, String why) {
-        context.report(
-                fields.position(key),
-                Problem.Kind.MEANING,
-                key.name() + " cannot be " + value + ": " + why);
+        context.mistake(fields.position(key), key.name() + " cannot be " + value + ": " + why);
         return false;
     }
 }

@@ -9,7 +9,6 @@ import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.model.ClusterSpec;
 import io.biplane.scenario.model.NodeSpec;
 import io.biplane.scenario.model.ZoneSpec;
-import io.biplane.scenario.source.Problem;
 import io.biplane.settings.zone.Constraint;
 import io.biplane.settings.zone.SpanConfig;
 import io.biplane.settings.zone.ZoneConfig;
@@ -83,9 +82,8 @@ final class ZoneBinder {
             for (ZoneSpec zone : cluster.storage().zones()) {
                 zone.config()
                         .sizeProblem(timings.value(TimingKeys.MIN_RANGE_MAX_BYTES))
-                        .ifPresent(problem -> context.report(
+                        .ifPresent(problem -> context.mistake(
                                 zone.position(),
-                                Problem.Kind.MEANING,
                                 problem,
                                 "lower the minimum, as in timings: { min_range_max_bytes: 4KiB }"));
             }
@@ -104,8 +102,7 @@ final class ZoneBinder {
                 .with(zone.config())
                 .problem()
                 .or(() -> zone.table().flatMap(table -> zone.config().tandemProblem()))
-                .ifPresent(
-                        problem -> context.report(zone.position(), Problem.Kind.MEANING, problem));
+                .ifPresent(problem -> context.mistake(zone.position(), problem));
         List<String> tiers = nodes.stream()
                 .filter(node -> !node.isSpare())
                 .flatMap(node -> Stream.of("region=" + node.region(), "zone=" + node.zone()))
@@ -115,9 +112,8 @@ final class ZoneBinder {
         for (Constraint constraint : defaults.with(zone.config()).allConstraints()) {
             if (constraint.isRequired()
                     && !tiers.contains(constraint.key() + "=" + constraint.value())) {
-                context.report(
+                context.mistake(
                         zone.position(),
-                        Problem.Kind.MEANING,
                         "constraint '" + constraint + "' matches no node",
                         "the nodes have " + String.join(", ", tiers));
             }

@@ -10,7 +10,6 @@ import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.types.DurationText;
 import io.biplane.scenario.language.types.Quantities;
 import io.biplane.scenario.model.Fork;
-import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 
 import java.util.ArrayList;
@@ -121,9 +120,8 @@ public final class Drawing {
             return List.of(new Tree.Broken(step.position()));
         }
         if (id.contains("#")) {
-            context.report(
+            context.mistake(
                     step.get(StepKeys.ID.name()).orElse(step).position(),
-                    Problem.Kind.MEANING,
                     "'" + id + "' is the name of one firing, and a step with 'every' has many",
                     "id: " + id.substring(0, id.indexOf('#')));
             return List.of(new Tree.Broken(step.position()));
@@ -136,9 +134,8 @@ public final class Drawing {
         long atNanos = between.get().get(0);
         while (atNanos <= between.get().get(1)) {
             if (firings.size() == FIRINGS_MAX) {
-                context.report(
+                context.mistake(
                         step.get(StepKeys.EVERY.name()).orElse(step).position(),
-                        Problem.Kind.MEANING,
                         "the step fires more than " + FIRINGS_MAX + " times");
                 return List.of(new Tree.Broken(step.position()));
             }
@@ -175,23 +172,17 @@ public final class Drawing {
         Optional<Tree> written = step.get(StepKeys.BETWEEN.name());
         SourcePosition position = written.map(Tree::position).orElse(step.position());
         if (written.isEmpty()) {
-            return context.report(
+            return context.mistake(
                     step.get(StepKeys.EVERY.name()).orElse(step).position(),
-                    Problem.Kind.MEANING,
                     "'every' needs 'between'",
                     "between: [20s, 60s]");
         }
         Optional<List<Long>> bounds = StepKeys.BETWEEN.shape().read(written.get(), context);
         if (bounds.isEmpty() || bounds.get().size() != 2) {
-            return context.report(
-                    position,
-                    Problem.Kind.MEANING,
-                    "'between' takes two times",
-                    "between: [20s, 60s]");
+            return context.mistake(position, "'between' takes two times", "between: [20s, 60s]");
         }
         if (bounds.get().get(1) < bounds.get().get(0)) {
-            return context.report(
-                    position, Problem.Kind.MEANING, "'between' ends before it begins");
+            return context.mistake(position, "'between' ends before it begins");
         }
         return bounds;
     }

@@ -1,5 +1,7 @@
 package io.biplane.scenario.language.grammar;
 
+import static io.biplane.scenario.language.schema.Shape.object;
+
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.schema.Shape;
 import io.biplane.scenario.language.syntax.Tree;
@@ -7,7 +9,6 @@ import io.biplane.scenario.language.types.Names;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,8 +44,6 @@ public final class Cell implements Shape<String> {
 
     @Override
     public Map<String, Object> schema(Map<String, Object> definitions) {
-        Map<String, Object> schema = new LinkedHashMap<>();
-        schema.put("type", List.of("string", "number", "boolean", "null"));
-        return schema;
+        return object("type", List.of("string", "number", "boolean", "null"));
     }
 }

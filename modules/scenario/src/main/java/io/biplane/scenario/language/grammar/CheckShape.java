@@ -1,5 +1,7 @@
 package io.biplane.scenario.language.grammar;
 
+import static io.biplane.scenario.language.schema.Shape.object;
+
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.expect.SqlInvariant;
 import io.biplane.scenario.language.schema.Fields;
@@ -7,11 +9,9 @@ import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.schema.Shape;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.types.Measures;
-import io.biplane.scenario.source.Problem;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,9 +34,8 @@ final class CheckShape implements Shape<Check> {
 
     private static Optional<Check> invariant(Fields fields, ReadContext context) {
         if (fields.optional(SqlKeys.EVERY).orElse(EVERY_NANOS_MIN) < EVERY_NANOS_MIN) {
-            return context.report(
+            return context.mistake(
                     fields.position(SqlKeys.EVERY),
-                    Problem.Kind.MEANING,
                     "'every' must be at least 10ms",
                     "write it like every: 1s");
         }
@@ -63,10 +62,8 @@ final class CheckShape implements Shape<Check> {
 
     @Override
     public Map<String, Object> schema(Map<String, Object> definitions) {
-        Map<String, Object> schema = new LinkedHashMap<>();
-        schema.put(
+        return object(
                 "anyOf",
                 List.of(Measures.CHECK.schema(definitions), SqlKeys.INVARIANT.schema(definitions)));
-        return schema;
     }
 }

@@ -8,6 +8,7 @@ import io.biplane.scenario.language.schema.ListShape;
 import io.biplane.scenario.language.schema.MapShape;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.schema.SchemaKey;
+import io.biplane.scenario.language.schema.SectionShape;
 import io.biplane.scenario.language.schema.Shape;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.types.BoundText;
@@ -15,7 +16,6 @@ import io.biplane.scenario.language.types.Measures;
 import io.biplane.scenario.language.types.Scopes;
 import io.biplane.scenario.source.Problem;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,13 +123,7 @@ public final class ExpectShape implements Shape<ExpectShape.Expected> {
 
     @Override
     public Map<String, Object> schema(Map<String, Object> definitions) {
-        Map<String, Object> properties = new LinkedHashMap<>();
-        for (SchemaKey<?> key : keys) {
-            Map<String, Object> property = new LinkedHashMap<>();
-            property.put("description", key.doc());
-            property.putAll(key.shape().schema(definitions));
-            properties.put(key.name(), property);
-        }
+        Map<String, Object> properties = SectionShape.properties(keys, definitions);
         Map<String, Object> schema = SCOPES.schema(definitions);
         schema.put("properties", properties);
         schema.put("type", List.of("object", "null"));

@@ -54,18 +54,16 @@ public final class Forks {
         if (marks.isEmpty()) {
             List<String> names =
                     steps.stream().flatMap(step -> markOf(step).stream()).toList();
-            return context.report(
+            return context.mistake(
                     from.position(ScenarioKeys.FROM_MARK),
-                    Problem.Kind.MEANING,
                     "the timeline has no mark '" + name + "'" + Suggestion.hint(name, names),
                     "add a step: { at: 10s, mark: " + name + " }");
         }
         Tree mark = marks.get(marks.size() - 1);
         Optional<Long> at = mark.at(StepKeys.AT.name()).flatMap(Forks::nanos);
         if (marks.size() > 1 || at.isEmpty()) {
-            return context.report(
+            return context.mistake(
                     mark.position(),
-                    Problem.Kind.MEANING,
                     "seeds diverge at the mark '" + name
                             + "', so it has to be one instant that is known beforehand",
                     "write it once, with 'at' and the time that a run prints for it");

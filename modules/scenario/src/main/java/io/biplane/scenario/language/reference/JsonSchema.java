@@ -1,5 +1,7 @@
 package io.biplane.scenario.language.reference;
 
+import static io.biplane.scenario.language.schema.Shape.object;
+
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
@@ -10,7 +12,6 @@ import io.biplane.scenario.language.grammar.ScenarioKeys;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,12 +26,17 @@ public final class JsonSchema {
     public static String print() {
         Map<String, Object> definitions = new TreeMap<>();
         ScenarioKeys.SCENARIO.schema(definitions);
-        Map<String, Object> schema = new LinkedHashMap<>();
-        schema.put("$schema", "https://json-schema.org/draft/2020-12/schema");
-        schema.put("title", "Biplane scenario");
-        schema.put("description", ScenarioKeys.SCENARIO.doc());
-        schema.put("$ref", "#/$defs/" + SCENARIO);
-        schema.put("$defs", definitions);
+        Map<String, Object> schema = object(
+                "$schema",
+                "https://json-schema.org/draft/2020-12/schema",
+                "title",
+                "Biplane scenario",
+                "description",
+                ScenarioKeys.SCENARIO.doc(),
+                "$ref",
+                "#/$defs/" + SCENARIO,
+                "$defs",
+                definitions);
         StringWriter out = new StringWriter();
         try (JsonGenerator generator = new JsonFactory().createGenerator(out)) {
             DefaultIndenter indenter = new DefaultIndenter("  ", "\n");

@@ -1,12 +1,13 @@
 package io.biplane.scenario.language.schema;
 
+import static io.biplane.scenario.language.schema.Shape.object;
+
 import io.biplane.base.random.SimRandom;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.source.Problem;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -140,41 +141,39 @@ public record Drawable<T>(ScalarType<T> type) implements Shape<T> {
         List<Object> forms = new ArrayList<>();
         forms.add(type.schema(definitions));
         if (type.drawer().isPresent()) {
-            Map<String, Object> range = new LinkedHashMap<>();
-            range.put("type", "string");
-            range.put("pattern", "^(" + type.pattern() + ") *\\.\\. *(" + type.pattern() + ")$");
+            Map<String, Object> range = object(
+                    "type",
+                    "string",
+                    "pattern",
+                    "^(" + type.pattern() + ") *\\.\\. *(" + type.pattern() + ")$");
             forms.add(range);
         }
         forms.add(choiceSchema(definitions));
         forms.add(rareSchema(definitions));
-        Map<String, Object> schema = new LinkedHashMap<>();
-        schema.put("anyOf", forms);
-        return schema;
+        return object("anyOf", forms);
     }
 
     private Map<String, Object> choiceSchema(Map<String, Object> definitions) {
-        Map<String, Object> list = new LinkedHashMap<>();
-        list.put("type", "array");
-        list.put("minItems", 1);
-        list.put("items", type.schema(definitions));
-        Map<String, Object> properties = new LinkedHashMap<>();
-        properties.put(ONE_OF, list);
-        return objectSchema(properties);
+        Map<String, Object> list =
+                object("type", "array", "minItems", 1, "items", type.schema(definitions));
+        return objectSchema(object(ONE_OF, list));
     }
 
     private Map<String, Object> rareSchema(Map<String, Object> definitions) {
-        Map<String, Object> properties = new LinkedHashMap<>();
-        properties.put(USUALLY, type.schema(definitions));
-        properties.put(RARELY, type.schema(definitions));
+        Map<String, Object> properties =
+                object(USUALLY, type.schema(definitions), RARELY, type.schema(definitions));
         return objectSchema(properties);
     }
 
     private static Map<String, Object> objectSchema(Map<String, Object> properties) {
-        Map<String, Object> choice = new LinkedHashMap<>();
-        choice.put("type", "object");
-        choice.put("properties", properties);
-        choice.put("required", List.copyOf(properties.keySet()));
-        choice.put("additionalProperties", false);
-        return choice;
+        return object(
+                "type",
+                "object",
+                "properties",
+                properties,
+                "required",
+                List.copyOf(properties.keySet()),
+                "additionalProperties",
+                false);
     }
 }

@@ -1,10 +1,11 @@
 package io.biplane.scenario.language.schema;
 
+import static io.biplane.scenario.language.schema.Shape.object;
+
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.source.Problem;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,15 +95,11 @@ public record ListShape<T>(Shape<T> item, boolean single, int sizeMin) implement
 
     @Override
     public Map<String, Object> schema(Map<String, Object> definitions) {
-        Map<String, Object> list = new LinkedHashMap<>();
-        list.put("type", "array");
-        list.put("minItems", sizeMin);
-        list.put("items", item.schema(definitions));
+        Map<String, Object> list =
+                object("type", "array", "minItems", sizeMin, "items", item.schema(definitions));
         if (!single) {
             return list;
         }
-        Map<String, Object> schema = new LinkedHashMap<>();
-        schema.put("anyOf", List.of(item.schema(definitions), list));
-        return schema;
+        return object("anyOf", List.of(item.schema(definitions), list));
     }
 }

@@ -1,11 +1,12 @@
 package io.biplane.scenario.language.schema;
 
+import static io.biplane.scenario.language.schema.Shape.object;
+
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,13 +97,16 @@ public record MapShape<K, T>(ScalarType<K> keys, Shape<T> value, int sizeMin)
 
     @Override
     public Map<String, Object> schema(Map<String, Object> definitions) {
-        Map<String, Object> patterns = new LinkedHashMap<>();
-        patterns.put("^(" + keys.pattern() + ")$", value.schema(definitions));
-        Map<String, Object> schema = new LinkedHashMap<>();
-        schema.put("type", "object");
-        schema.put("patternProperties", patterns);
-        schema.put("additionalProperties", false);
-        schema.put("minProperties", sizeMin);
-        return schema;
+        Map<String, Object> patterns =
+                object("^(" + keys.pattern() + ")$", value.schema(definitions));
+        return object(
+                "type",
+                "object",
+                "patternProperties",
+                patterns,
+                "additionalProperties",
+                false,
+                "minProperties",
+                sizeMin);
     }
 }

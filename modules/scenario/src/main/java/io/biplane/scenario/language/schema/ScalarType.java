@@ -1,12 +1,13 @@
 package io.biplane.scenario.language.schema;
 
+import static io.biplane.scenario.language.schema.Shape.object;
+
 import io.biplane.base.random.SimRandom;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,23 +54,24 @@ public record ScalarType<T>(
     /** A type of strings that match a pattern. */
     public static <T> ScalarType<T> text(
             String name, String describe, String example, String pattern, Parser<T> parser) {
-        Map<String, Object> schema = new LinkedHashMap<>();
-        schema.put("type", "string");
-        schema.put("pattern", "^(" + pattern + ")$");
-        return new ScalarType<>(name, describe, example, schema, pattern, parser, Optional.empty());
+        return new ScalarType<>(
+                name,
+                describe,
+                example,
+                object("type", "string", "pattern", "^(" + pattern + ")$"),
+                pattern,
+                parser,
+                Optional.empty());
     }
 
     /** One of the given words. */
     public static <T> ScalarType<T> oneOf(String name, String what, Map<String, T> words) {
-        Map<String, Object> schema = new LinkedHashMap<>();
-        schema.put("type", "string");
-        schema.put("enum", new ArrayList<>(words.keySet()));
         String first = words.keySet().iterator().next();
         return new ScalarType<>(
                 name,
                 String.join(" or ", words.keySet()),
                 first,
-                schema,
+                object("type", "string", "enum", new ArrayList<>(words.keySet())),
                 "",
                 (text, position) -> {
                     if (!words.containsKey(text)) {
@@ -146,9 +148,7 @@ public record ScalarType<T>(
     @Override
     public Map<String, Object> schema(Map<String, Object> definitions) {
         definitions.putIfAbsent(name, schema);
-        Map<String, Object> reference = new LinkedHashMap<>();
-        reference.put("$ref", "#/$defs/" + name);
-        return reference;
+        return object("$ref", "#/$defs/" + name);
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.biplane.scenario.language.schema;
 
+import static io.biplane.scenario.language.schema.Shape.object;
+
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.source.Problem;
 import io.biplane.scenario.source.SourcePosition;
@@ -9,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * A mapping with known keys.
@@ -260,9 +261,7 @@ public record SectionShape(
             definitions.put(name, new LinkedHashMap<>());
             definitions.put(name, ownSchema(definitions));
         }
-        Map<String, Object> reference = new LinkedHashMap<>();
-        reference.put("$ref", "#/$defs/" + name);
-        return reference;
+        return object("$ref", "#/$defs/" + name);
     }
 
     private Map<String, Object> ownSchema(Map<String, Object> definitions) {
@@ -271,30 +270,22 @@ public record SectionShape(
         forms.add(object);
         shorthand.ifPresent(key -> forms.add(key.shape().schema(definitions)));
         if (noneRequired()) {
-            Map<String, Object> nothing = new LinkedHashMap<>();
-            nothing.put("type", "null");
-            forms.add(nothing);
+            forms.add(object("type", "null"));
         }
         if (forms.size() == 1) {
             return object;
         }
-        Map<String, Object> schema = new LinkedHashMap<>();
-        schema.put("anyOf", forms);
-        return schema;
+        return object("anyOf", forms);
     }
 
     private Map<String, Object> objectSchema(Map<String, Object> definitions) {
-        Map<String, Object> properties = new LinkedHashMap<>();
-        for (SchemaKey<?> key : keys) {
-            Map<String, Object> property = new LinkedHashMap<>();
-            property.put("description", key.doc());
-            property.putAll(key.shape().schema(definitions));
-            properties.put(key.name(), property);
-        }
-        Map<String, Object> schema = new LinkedHashMap<>();
-        schema.put("type", "object");
-        schema.put("properties", properties);
-        schema.put("additionalProperties", false);
+        Map<String, Object> schema = object(
+                "type",
+                "object",
+                "properties",
+                properties(keys, definitions),
+                "additionalProperties",
+                false);
         List<String> required = keys.stream()
                 .filter(key -> key.presence() == SchemaKey.Presence.REQUIRED)
                 .<String>map(SchemaKey::name)
@@ -309,16 +300,22 @@ public record SectionShape(
     }
 
     private static Map<String, Object> choiceSchema(Choice choice) {
-        Map<String, Object> schema = new LinkedHashMap<>();
-        schema.put(
+        return object(
                 "oneOf",
                 choice.keys().stream()
-                        .map(key -> {
-                            Map<String, Object> one = new LinkedHashMap<>();
-                            one.put("required", List.of(key));
-                            return one;
-                        })
-                        .collect(Collectors.toList()));
-        return schema;
+                        .map(key -> object("required", List.of(key)))
+                        .toList());
+    }
+
+    /** The JSON Schema of each key, by its name. */
+    public static Map<String, Object> properties(
+            List<SchemaKey<?>> keys, Map<String, Object> definitions) {
+        Map<String, Object> properties = new LinkedHashMap<>();
+        for (SchemaKey<?> key : keys) {
+            Map<String, Object> property = object("description", key.doc());
+            property.putAll(key.shape().schema(definitions));
+            properties.put(key.name(), property);
+        }
+        return properties;
     }
 }

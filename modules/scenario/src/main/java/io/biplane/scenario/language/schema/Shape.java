@@ -2,6 +2,7 @@ package io.biplane.scenario.language.schema;
 
 import io.biplane.scenario.language.syntax.Tree;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -44,4 +45,13 @@ public interface Shape<T> {
      * to.
      */
     Map<String, Object> schema(Map<String, Object> definitions);
+
+    /** An object of a JSON Schema, from names and values in turn. It keeps their order. */
+    static Map<String, Object> object(Object... members) {
+        Map<String, Object> object = new LinkedHashMap<>();
+        for (int i = 0; i < members.length; i += 2) {
+            object.put((String) members[i], members[i + 1]);
+        }
+        return object;
+    }
 }

@@ -1,5 +1,7 @@
 package io.biplane.scenario.language.types;
 
+import static io.biplane.scenario.language.schema.Shape.object;
+
 import io.biplane.scenario.expect.Bound;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.expect.Coverage;
@@ -242,14 +244,11 @@ public final class Measures {
     }
 
     private static ScalarType<BoundText> bound() {
-        Map<String, Object> text = new LinkedHashMap<>();
-        text.put("type", "string");
-        text.put("pattern", "^(" + BOUND_PATTERN + ")$");
-        Map<String, Object> number = new LinkedHashMap<>();
-        number.put("type", "number");
-        number.put("minimum", 0);
-        Map<String, Object> schema = new LinkedHashMap<>();
-        schema.put("anyOf", List.of(number, text));
+        Map<String, Object> schema = object(
+                "anyOf",
+                List.of(
+                        object("type", "number", "minimum", 0),
+                        object("type", "string", "pattern", "^(" + BOUND_PATTERN + ")$")));
         return ScalarType.text(
                         "bound",
                         "a bound such as 0, < 400ms, at least 99% or < 1.5x before",

@@ -1,5 +1,7 @@
 package io.biplane.scenario.language.types;
 
+import static io.biplane.scenario.language.schema.Shape.object;
+
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.schema.ScalarType;
@@ -147,13 +149,11 @@ public final class Names {
     private static ScalarType<ClusterVersion> version() {
         List<Object> values = new ArrayList<>(RELEASES);
         RELEASES.forEach(release -> values.add(Double.valueOf(release)));
-        Map<String, Object> schema = new LinkedHashMap<>();
-        schema.put("enum", values);
         return new ScalarType<>(
                 "version",
                 "a release such as \"24.1\"",
                 "24.1",
-                schema,
+                object("enum", values),
                 String.join("|", RELEASES).replace(".", "\\."),
                 (text, position) -> {
                     if (!RELEASES.contains(text)) {
@@ -167,13 +167,11 @@ public final class Names {
     }
 
     private static ScalarType<Boolean> bool() {
-        Map<String, Object> schema = new LinkedHashMap<>();
-        schema.put("type", "boolean");
         return new ScalarType<>(
                 "boolean",
                 "true or false",
                 "true",
-                schema,
+                object("type", "boolean"),
                 "true|false",
                 (text, position) -> {
                     if (!text.equals("true") && !text.equals("false")) {
@@ -185,10 +183,14 @@ public final class Names {
     }
 
     private static ScalarType<String> anyText(String name, String describe, String example) {
-        Map<String, Object> schema = new LinkedHashMap<>();
-        schema.put("type", List.of("string", "number", "boolean"));
         return new ScalarType<>(
-                name, describe, example, schema, ".*", (text, position) -> text, Optional.empty());
+                name,
+                describe,
+                example,
+                object("type", List.of("string", "number", "boolean")),
+                ".*",
+                (text, position) -> text,
+                Optional.empty());
     }
 
     private static ScalarType<Refusal> refusal() {

@@ -1,5 +1,7 @@
 package io.biplane.scenario.language.types;
 
+import static io.biplane.scenario.language.schema.Shape.object;
+
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.schema.ScalarType;
 import io.biplane.scenario.language.schema.Suggestion;
@@ -35,10 +37,8 @@ public final class OwnClasses {
                 words.put(word, new Workload(kind, word));
             }
         });
-        Map<String, Object> word = new LinkedHashMap<>();
-        word.put("enum", new ArrayList<>(words.keySet()));
-        Map<String, Object> schema = new LinkedHashMap<>();
-        schema.put("anyOf", List.of(word, pattern(NAME)));
+        Map<String, Object> schema = object(
+                "anyOf", List.of(object("enum", new ArrayList<>(words.keySet())), pattern(NAME)));
         return ScalarType.text(
                         "workload",
                         String.join(" or ", words.keySet()) + ", or the name of a class",
@@ -65,9 +65,6 @@ public final class OwnClasses {
     }
 
     static Map<String, Object> pattern(String pattern) {
-        Map<String, Object> schema = new LinkedHashMap<>();
-        schema.put("type", "string");
-        schema.put("pattern", "^(" + pattern + ")$");
-        return schema;
+        return object("type", "string", "pattern", "^(" + pattern + ")$");
     }
 }

@@ -1,5 +1,7 @@
 package io.biplane.scenario.language.types;
 
+import static io.biplane.scenario.language.schema.Shape.object;
+
 import io.biplane.base.random.Latency;
 import io.biplane.base.random.SimRandom;
 import io.biplane.scenario.language.schema.BadValue;
@@ -7,9 +9,7 @@ import io.biplane.scenario.language.schema.ScalarType;
 import io.biplane.scenario.model.Arrivals;
 
 import java.math.BigDecimal;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
@@ -151,16 +151,12 @@ public final class Quantities {
 
     /** A whole number between two bounds. */
     public static ScalarType<Integer> count(String name, int min, int max) {
-        Map<String, Object> schema = new LinkedHashMap<>();
-        schema.put("type", "integer");
-        schema.put("minimum", min);
-        schema.put("maximum", max);
         String describe = "a whole number from " + min + " to " + max;
         return new ScalarType<>(
                 name,
                 describe,
                 String.valueOf(Math.max(1, min)),
-                schema,
+                object("type", "integer", "minimum", min, "maximum", max),
                 "[0-9]+",
                 (text, position) -> whole(text, describe, min, max),
                 Optional.of((from, to, random) -> {
@@ -185,15 +181,11 @@ public final class Quantities {
     }
 
     private static ScalarType<Long> seed() {
-        Map<String, Object> schema = new LinkedHashMap<>();
-        schema.put("type", "integer");
-        schema.put("minimum", 0);
-        schema.put("maximum", Long.MAX_VALUE);
         return new ScalarType<>(
                 "seed",
                 "a whole number from 0",
                 "42",
-                schema,
+                object("type", "integer", "minimum", 0, "maximum", Long.MAX_VALUE),
                 "[0-9]+",
                 (text, position) -> {
                     try {
@@ -218,14 +210,11 @@ public final class Quantities {
     }
 
     private static ScalarType<Double> factor() {
-        Map<String, Object> schema = new LinkedHashMap<>();
-        schema.put("type", "number");
-        schema.put("minimum", 1);
         return new ScalarType<>(
                 "factor",
                 "a factor of at least 1, such as 10",
                 "10",
-                schema,
+                object("type", "number", "minimum", 1),
                 "[0-9]+(\\.[0-9]+)?",
                 (text, position) -> {
                     boolean number = text.matches("[0-9]+(\\.[0-9]+)?");
