@@ -120,8 +120,7 @@ final class NodeVerbs {
     /** The end of a kill would start a process on a disk that hangs, where it never comes up. */
     private static boolean keepsDown(SimNode node, Firing firing) {
         boolean hangs = node.host().faults().stream()
-                .anyMatch(active -> active.fault() instanceof HostFault.DiskStall
-                        || active.fault() instanceof HostFault.SlowDisk);
+                .anyMatch(active -> active.fault().diskAnswer() == HostFault.DiskAnswer.LATE);
         return node.endedItself().isPresent()
                 && !(hangs && firing.step().forNanos().isPresent());
     }

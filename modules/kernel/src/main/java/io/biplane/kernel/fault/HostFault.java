@@ -17,6 +17,34 @@ public sealed interface HostFault {
      */
     long DRIFT_PPM_LIMIT = 1_000_000;
 
+    /** How the machine's disk answers a process that writes and syncs. */
+    enum DiskAnswer {
+        AS_USUAL,
+        /** Perhaps never. */
+        LATE,
+        REFUSED,
+        /** With a success that is not true. */
+        UNTRUE
+    }
+
+    /** Under this fault alone. */
+    default DiskAnswer diskAnswer() {
+        return switch (this) {
+            case SlowDisk _, DiskStall _ -> DiskAnswer.LATE;
+            case FailingSyncs _ -> DiskAnswer.REFUSED;
+            case SmallDisk small ->
+                small.capacityBytes() == 0 ? DiskAnswer.REFUSED : DiskAnswer.AS_USUAL;
+            case LostSyncs _ -> DiskAnswer.UNTRUE;
+            case TornTails _,
+                    Pause _,
+                    StalledActor _,
+                    SlowCpu _,
+                    LostCores _,
+                    ClockDrift _,
+                    ClockOffset _ -> DiskAnswer.AS_USUAL;
+        };
+    }
+
     /**
      * The process stands still, as one that got SIGSTOP: no task, no timer; packets wait at its
      * door. It goes on when no pause is left. Ends with the process.

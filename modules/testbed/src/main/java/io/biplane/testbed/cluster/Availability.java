@@ -160,9 +160,7 @@ public final class Availability {
 
     /** The node ends itself at its next write. */
     private static boolean refusesWrites(ActiveFault active) {
-        return active.fault() instanceof HostFault.FailingSyncs
-                || active.fault() instanceof HostFault.SmallDisk small
-                        && small.capacityBytes() == 0;
+        return active.fault().diskAnswer() == HostFault.DiskAnswer.REFUSED;
     }
 
     /**

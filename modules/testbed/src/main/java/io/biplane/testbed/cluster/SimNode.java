@@ -147,7 +147,7 @@ public final class SimNode {
     /** Whether the machine's disk answers syncs and keeps nothing by them. */
     public boolean losesSyncs() {
         return host.faults().stream()
-                .anyMatch(active -> active.fault() instanceof HostFault.LostSyncs);
+                .anyMatch(active -> active.fault().diskAnswer() == HostFault.DiskAnswer.UNTRUE);
     }
 
     /** For who means the node that is here now, and acts on it later. */
