@@ -248,6 +248,13 @@ class UsageTest {
     }
 
     @Test
+    void when_theReferenceIsPrinted_then_itIsTheCommittedOne() throws Exception {
+        assertThat(session.run("schema", "--reference")).isEqualTo(0);
+        assertThat(session.out())
+                .isEqualTo(Files.readString(Path.of("../../docs/reference/scenario-reference.md")));
+    }
+
+    @Test
     void when_severalRunsEndDifferently_then_theWorstCodeWins() {
         assertThat(ExitCode.worst(List.of())).isEqualTo(ExitCode.OK);
         assertThat(ExitCode.worst(
