@@ -35,7 +35,6 @@
  *                    fortification_cut_off fortification_unsupported no_campaign_without_support
  * </pre>
  *
- * <p>Left out: chance and time that is not asked for; those are the storms of package
- * {@code simulation}.
+ * <p>Left out: chance and time that is not asked for; those are in the randomized storms.
  */
 package io.biplane.raft.golden;
