@@ -100,6 +100,9 @@ public interface Transport {
      */
     void onPeerLost(ActorRef<PeerLost> listener);
 
+    /** The same for an actor that speaks to one service, and so ignores the refusals of others. */
+    void onPeerLost(String service, ActorRef<PeerLost> listener);
+
     /**
      * A peer's end of connections is gone.
      *

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 final class SimTransport implements Transport {
     private final SimProcess process;
     private final Lookup<String, Consumer<Object>> services = new Lookup<>();
-    private final List<ActorRef<PeerLost>> listeners = new ArrayList<>();
+    private final List<Consumer<PeerLost>> listeners = new ArrayList<>();
 
     SimTransport(SimProcess process) {
         this.process = process;
@@ -75,7 +75,16 @@ final class SimTransport implements Transport {
 
     @Override
     public void onPeerLost(ActorRef<PeerLost> listener) {
-        listeners.add(listener);
+        listeners.add(listener::tell);
+    }
+
+    @Override
+    public void onPeerLost(String service, ActorRef<PeerLost> listener) {
+        listeners.add(lost -> {
+            if (lost.service().isEmpty() || lost.service().equals(service)) {
+                listener.tell(lost);
+            }
+        });
     }
 
     /** Hands a message to a service of this process; false when there is none. */
@@ -89,8 +98,6 @@ final class SimTransport implements Transport {
     }
 
     void peerLost(PeerLost lost) {
-        for (ActorRef<PeerLost> listener : List.copyOf(listeners)) {
-            listener.tell(lost);
-        }
+        List.copyOf(listeners).forEach(listener -> listener.accept(lost));
     }
 }

@@ -190,7 +190,9 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
         this.pusher = new Pusher(this::route, setup.tenant(), setup.self());
         this.answers = context.messageAdapter(BatchAnswer.class, Answered::new);
         services.transport()
-                .onPeerLost(context.messageAdapter(Transport.PeerLost.class, PeerGone::new));
+                .onPeerLost(
+                        KvServerProtocol.SERVICE,
+                        context.messageAdapter(Transport.PeerLost.class, PeerGone::new));
         ActorRef<Command> self = context.getSelf();
         this.stopListening = setup.nodes().onLeaving(() -> self.tell(NodesLeft.INSTANCE));
     }
@@ -333,19 +335,15 @@ public final class KvClient extends AbstractBehavior<KvClient.Command> {
     }
 
     private Behavior<Command> onPeerGone(PeerGone gone) {
-        // Only a lost process or kv service concerns batches; other services of a live node may
-        // come and go.
-        String service = gone.peer().service();
-        if (service.isEmpty() || service.equals(KvServerProtocol.SERVICE)) {
-            setup.nodes()
-                    .nodeAt(gone.peer().host())
-                    .ifPresent(node -> core.onPeerLost(
-                            node, gone.peer().mayLive(), services.monotonicNanos()));
-            setup.nodes()
-                    .formerNodesAt(gone.peer().host())
-                    .forEach((node, leftAtNanos) ->
-                            core.onOldAddressLost(node, leftAtNanos, services.monotonicNanos()));
-        }
+
+        setup.nodes()
+                .nodeAt(gone.peer().host())
+                .ifPresent(node ->
+                        core.onPeerLost(node, gone.peer().mayLive(), services.monotonicNanos()));
+        setup.nodes()
+                .formerNodesAt(gone.peer().host())
+                .forEach((node, leftAtNanos) ->
+                        core.onOldAddressLost(node, leftAtNanos, services.monotonicNanos()));
         return carryOut();
     }
 

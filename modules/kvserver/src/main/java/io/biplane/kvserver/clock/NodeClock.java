@@ -162,7 +162,8 @@ public final class NodeClock extends AbstractBehavior<NodeClock.Command> {
         setup.clock().alarms(alarms(self));
         setup.services()
                 .transport()
-                .onPeerLost(context.messageAdapter(Transport.PeerLost.class, PeerGone::new));
+                .onPeerLost(
+                        SERVICE, context.messageAdapter(Transport.PeerLost.class, PeerGone::new));
         long periodNanos = setup.config().routing().probeNanos();
         // Nodes do not ping in step: the rounds after the first come at a drawn instant.
         long firstNanos = setup.services().random("clock").nextLong(periodNanos);
@@ -399,10 +400,7 @@ public final class NodeClock extends AbstractBehavior<NodeClock.Command> {
     }
 
     private Behavior<Command> onPeerGone(PeerGone gone) {
-        String service = gone.peer().service();
-        if (service.isEmpty() || service.equals(SERVICE)) {
-            setup.nodes().nodeAt(gone.peer().host()).ifPresent(remote::lost);
-        }
+        setup.nodes().nodeAt(gone.peer().host()).ifPresent(remote::lost);
         return this;
     }
 

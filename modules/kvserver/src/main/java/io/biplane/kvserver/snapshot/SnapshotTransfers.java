@@ -135,7 +135,8 @@ public final class SnapshotTransfers extends AbstractBehavior<SnapshotTransfers.
         this.receiver = new SnapshotReceiver(limits, services.disk()::hasRoomFor);
         services.transport().bind(SERVICE, context.messageAdapter(Parcel.class, Received::new));
         services.transport()
-                .onPeerLost(context.messageAdapter(Transport.PeerLost.class, PeerGone::new));
+                .onPeerLost(
+                        SERVICE, context.messageAdapter(Transport.PeerLost.class, PeerGone::new));
     }
 
     /** The snapshot transfers of a node. */
@@ -220,12 +221,11 @@ public final class SnapshotTransfers extends AbstractBehavior<SnapshotTransfers.
     }
 
     private void onPeerLost(Transport.PeerLost peer) {
-        if (peer.service().isEmpty() || peer.service().equals(SERVICE)) {
-            setup.nodes().nodeAt(peer.host()).ifPresent(node -> {
-                sender.onPeerLost(node, nowNanos());
-                receiver.onPeerLost(node, nowNanos());
-            });
-        }
+
+        setup.nodes().nodeAt(peer.host()).ifPresent(node -> {
+            sender.onPeerLost(node, nowNanos());
+            receiver.onPeerLost(node, nowNanos());
+        });
     }
 
     private long rate() {

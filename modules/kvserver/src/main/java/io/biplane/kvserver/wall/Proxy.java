@@ -16,6 +16,7 @@ import io.biplane.kv.address.AddressBook;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.change.KvChange;
+import io.biplane.kv.server.KvServerProtocol;
 import io.biplane.kv.server.KvServerProtocol.Forwarded;
 import io.biplane.kv.server.KvServerProtocol.Route;
 
@@ -67,7 +68,9 @@ final class Proxy extends AbstractBehavior<Proxy.Command> {
         this.services = services;
         this.answers = context.messageAdapter(BatchAnswer.class, Answered::new);
         services.transport()
-                .onPeerLost(context.messageAdapter(Transport.PeerLost.class, PeerGone::new));
+                .onPeerLost(
+                        KvServerProtocol.SERVICE,
+                        context.messageAdapter(Transport.PeerLost.class, PeerGone::new));
     }
 
     static Behavior<Command> create(

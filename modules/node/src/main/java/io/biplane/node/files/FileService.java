@@ -107,7 +107,7 @@ public final class FileService extends AbstractBehavior<FileService.Command> {
         this.store = places.objectStore();
         this.folder = places.folder().apply(services);
         services.transport()
-                .onPeerLost(context.messageAdapter(Transport.PeerLost.class, Lost::new));
+                .onPeerLost(SERVICE, context.messageAdapter(Transport.PeerLost.class, Lost::new));
     }
 
     public static Behavior<Command> create(
@@ -196,9 +196,7 @@ public final class FileService extends AbstractBehavior<FileService.Command> {
 
     private Behavior<Command> onLost(Lost lost) {
         Transport.PeerLost peer = lost.peer();
-        if (!peer.service().isEmpty() && !peer.service().equals(SERVICE)) {
-            return this;
-        }
+
         return giveUp(
                 pending.entrySet().stream()
                         .filter(entry -> entry.getValue().address().equals(peer.host()))

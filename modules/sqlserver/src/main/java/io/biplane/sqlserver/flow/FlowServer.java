@@ -137,7 +137,9 @@ public final class FlowServer extends AbstractBehavior<FlowServer.Command> {
         setup.services().transport().bind(setup.service(), context.getSelf());
         setup.services()
                 .transport()
-                .onPeerLost(context.messageAdapter(Transport.PeerLost.class, PeerGone::new));
+                .onPeerLost(
+                        setup.service(),
+                        context.messageAdapter(Transport.PeerLost.class, PeerGone::new));
     }
 
     /** A flow server, bound to the network until it stops. */
@@ -330,15 +332,12 @@ public final class FlowServer extends AbstractBehavior<FlowServer.Command> {
     }
 
     private Behavior<Command> onPeerGone(PeerGone gone) {
-        String service = gone.peer().service();
+
         Optional<NodeId> node = setup.nodes().nodeAt(gone.peer().host());
-        boolean concernsFlows = service.isEmpty() || service.equals(setup.service());
-        if (concernsFlows) {
-            setup.nodes()
-                    .formerNodesAt(gone.peer().host())
-                    .forEach((former, leftAtNanos) -> giveUpGivenBefore(leftAtNanos, former));
-        }
-        if (concernsFlows && node.isPresent()) {
+        setup.nodes()
+                .formerNodesAt(gone.peer().host())
+                .forEach((former, leftAtNanos) -> giveUpGivenBefore(leftAtNanos, former));
+        if (node.isPresent()) {
             setup.registry().peers().lost(node.get());
             giveUpGivenBefore(Long.MAX_VALUE, node.get());
             cancelFor(node.get());
