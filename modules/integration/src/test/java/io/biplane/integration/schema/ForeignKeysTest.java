@@ -55,7 +55,13 @@ class ForeignKeysTest {
         cluster.close();
     }
 
+    /** A SERIALIZABLE child needs its locks against a READ COMMITTED parent. */
     private void begin(String childLevel, String parentLevel) {
+        if (childLevel.equals("SERIALIZABLE") && !parentLevel.equals(childLevel)) {
+            for (String kind : List.of("implicit_fk", "shared", "durable")) {
+                child.run("SET enable_" + kind + "_locking_for_serializable = on");
+            }
+        }
         child.run("BEGIN ISOLATION LEVEL " + childLevel);
         parent.run("BEGIN ISOLATION LEVEL " + parentLevel);
     }
@@ -71,18 +77,11 @@ class ForeignKeysTest {
 
         parent.run("COMMIT");
 
-        // A child that is older than the deletion's commit still sees its parent.
-        boolean isOlder = childLevel.equals("SERIALIZABLE") && !parentLevel.equals(childLevel);
-        assertThat(cluster.await(insert) + child.result("COMMIT"))
-                .contains(isOlder ? "40001" : "23503");
+        assertThat(cluster.await(insert)).startsWith("23503");
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "SERIALIZABLE, SERIALIZABLE",
-        "READ COMMITTED, SERIALIZABLE",
-        "READ COMMITTED, READ COMMITTED"
-    })
+    @CsvSource(textBlock = LEVELS)
     void when_aChildIsBeingInserted_then_theDeleteWaitsAndSeesIt(
             String childLevel, String parentLevel) {
         begin(childLevel, parentLevel);

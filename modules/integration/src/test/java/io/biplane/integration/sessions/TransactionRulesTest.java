@@ -135,7 +135,7 @@ class TransactionRulesTest {
     /** "transactions", automatic retries. */
     @Test
     void a_conflict_reaches_the_client_once_results_are_sent() {
-        assertThat(errors(sayAmidAnUpdate("Query SELECT repeat('x', 17000); " + SLOW_INCREMENT)))
+        assertThat(errors(sayAmidAnUpdate("Query SELECT repeat('x', 530000); " + SLOW_INCREMENT)))
                 .singleElement()
                 .asString()
                 .contains("C=40001");
@@ -145,6 +145,57 @@ class TransactionRulesTest {
                 .asString()
                 .contains("C=40001");
         assertThat(value()).contains("100");
+    }
+
+    /** The release notes of 24.1.1, on the buffer of results. */
+    @Test
+    void a_batch_runs_again_while_its_results_fit_the_buffer() {
+        String batch = "Query SELECT repeat('x', 100000); " + SLOW_INCREMENT;
+        assertThat(errors(sayAmidAnUpdate(batch))).isEmpty();
+        assertThat(errors(say("Query SET results_buffer_size = 1")))
+                .singleElement()
+                .asString()
+                .contains("C=55P02");
+
+        test.rows("main", "SET CLUSTER SETTING sql.defaults.results_buffer.size = '16KiB'");
+        test.runFor(2);
+        hangUp();
+        heardCount = 0;
+        connect();
+        assertThat(errors(sayAmidAnUpdate(batch))).singleElement().asString().contains("C=40001");
+        test.rows("main", "RESET CLUSTER SETTING sql.defaults.results_buffer.size");
+        test.runFor(2);
+    }
+
+    /** "set-vars", known limitations. */
+    @Test
+    void a_rollback_undoes_only_set_local() {
+        say(
+                "Query BEGIN",
+                "Query SET lock_timeout = 7",
+                "Query SET LOCAL statement_timeout = 8000",
+                "Query SAVEPOINT s",
+                "Query SET application_name = kept",
+                "Query SET LOCAL statement_timeout = 9000",
+                "Query ROLLBACK TO s");
+        assertThat(say(
+                        "Query SHOW statement_timeout",
+                        "Query ROLLBACK",
+                        "Query SHOW statement_timeout",
+                        "Query SHOW lock_timeout",
+                        "Query SHOW application_name"))
+                .containsSubsequence(
+                        "DataRow '8000'", "DataRow '0'", "DataRow '7'", "DataRow 'kept'");
+    }
+
+    /** "session-variables", autocommit_before_ddl. */
+    @Test
+    void without_autocommit_a_commit_needs_a_transaction() {
+        assertThat(errors(say("Query COMMIT", "Query SET autocommit_before_ddl = off")))
+                .isEmpty();
+        assertThat(errors(say("Query COMMIT", "Query ROLLBACK")))
+                .hasSize(2)
+                .allMatch(error -> error.contains("C=25P01"));
     }
 
     /** "online-schema-changes", automatic commit. */
@@ -195,6 +246,11 @@ class TransactionRulesTest {
         say(suspend);
         assertThat(say("Query SELECT 7", "Execute open 1", "Sync"))
                 .contains("DataRow '7'", "DataRow '2'");
+
+        say("Query COMMIT");
+        suspend[1] = "Parse - - SELECT k, (SELECT max(v) FROM t) FROM t";
+        say(suspend);
+        assertThat(errors(say("Query SELECT 1"))).singleElement().asString().contains("C=0A000");
     }
 
     /** "session-variables", transaction_timeout. */

@@ -139,19 +139,16 @@ class ConflictsTest {
         a.run("COMMIT");
     }
 
-    /** Source: "architecture/transaction-layer" of 26.2, Buffered writes. */
+    /**
+     * Source: "architecture/transaction-layer" of 26.2, Buffered writes and Transaction conflicts.
+     */
     @Test
-    void when_writesAreBuffered_then_readersPassThemExceptUnderReadCommitted() {
+    void when_writesAreBufferedOrReadCommitted_then_readersPassThem() {
         assertThat(a.run("SHOW kv_transaction_buffered_writes_enabled")).isEqualTo("[[off]]");
-        a.run("SET kv_transaction_buffered_writes_enabled = on");
-        for (String begin : List.of("BEGIN", READ_COMMITTED)) {
+        for (String begin : List.of(READ_COMMITTED, "BEGIN")) {
             a.run(begin, "UPDATE t SET v = 11 WHERE k = 1");
-
-            Supplier<String> read = b.start("SELECT v FROM t WHERE k = 1");
-
-            assertThat(read.get()).isEqualTo(begin.equals("BEGIN") ? "[[10]]" : WAITING);
-            a.run("ROLLBACK");
-            assertThat(cluster.await(read)).isEqualTo("[[10]]");
+            assertThat(b.start("SELECT v FROM t WHERE k = 1").get()).as(begin).isEqualTo("[[10]]");
+            a.run("ROLLBACK", "SET kv_transaction_buffered_writes_enabled = on");
         }
         try (Contenders newer = new Contenders(new ClusterVersion(26, 2))) {
             assertThat(newer.connect("root").run("SHOW kv_transaction_buffered_writes_enabled"))
@@ -192,12 +189,8 @@ class ConflictsTest {
     void when_readCommittedDeletesAParent_then_writesOfOtherChildrenDoNotFailIt() {
         a.run(READ_COMMITTED, "DELETE FROM parent WHERE k = 1");
         b.run("INSERT INTO child VALUES (1, 2)");
-        Supplier<String> orphan = b.start("INSERT INTO child VALUES (2, 1)");
-        assertThat(orphan.get()).isEqualTo(WAITING);
-
         a.run("COMMIT");
-
-        assertThat(cluster.await(orphan)).startsWith("23503");
+        assertThat(b.result("INSERT INTO child VALUES (2, 1)")).startsWith("23503");
     }
 
     /** Source: "read-committed", Locking reads. */
@@ -224,15 +217,158 @@ class ConflictsTest {
         }
     }
 
-    /** The child's writer takes no lock on the parent, and the remover's search passes its row. */
+    /** Source: cockroachdb/cockroach#152245. */
     @Test
-    void when_readCommittedDeletesTheParentOfASerializableChild_then_theChildFails() {
-        b.run("BEGIN PRIORITY HIGH", "INSERT INTO child VALUES (1, 1)");
+    void when_readCommittedDeletesTheParentOfAnUncommittedChild_then_itWaitsAndFails() {
+        b.run("BEGIN", "INSERT INTO child VALUES (1, 1)");
+        a.run(READ_COMMITTED);
+        Supplier<String> delete = a.start("DELETE FROM parent WHERE k = 1");
+        assertThat(delete.get()).isEqualTo(WAITING);
+
+        b.run("COMMIT");
+        assertThat(cluster.await(delete)).startsWith("23503");
+    }
+
+    /** Source: "known-limitations/read-committed-limitations"; cockroachdb/cockroach#151663. */
+    @Test
+    void when_serializableReferencesWhatReadCommittedHasDeleted_then_onlyItsLocksPreventAnOrphan() {
         a.run(READ_COMMITTED, "DELETE FROM parent WHERE k = 1");
+        assertThat(b.start("INSERT INTO child VALUES (1, 1)").get()).isEqualTo("INSERT 0 1");
+        a.run("COMMIT");
 
-        assertThat(b.result("COMMIT")).contains("40001", "RETRY_SERIALIZABLE");
+        for (String kind : List.of("implicit_fk", "shared", "durable")) {
+            b.run("SET enable_" + kind + "_locking_for_serializable = on");
+        }
+        a.run(READ_COMMITTED, "DELETE FROM parent WHERE k = 2");
+        Supplier<String> locking = b.start("INSERT INTO child VALUES (2, 2)");
+        assertThat(locking.get()).isEqualTo(WAITING);
+        a.run("COMMIT");
+        assertThat(cluster.await(locking)).startsWith("23503");
+        assertThat(b.run("SELECT p FROM child WHERE p NOT IN (SELECT k FROM parent)"))
+                .isEqualTo("[[1]]");
+    }
 
-        assertThat(a.run("COMMIT", "SELECT count(*) FROM child")).isEqualTo("[[0]]");
+    /** Source: "read-committed", transaction behavior. */
+    @Test
+    void when_readCommittedInsertsOverAnUncommittedDelete_then_itWaitsForTheOutcome() {
+        for (String insert :
+                List.of("(1, 'other')", "(2, 'ada')", "(1, 'ada') ON CONFLICT DO NOTHING")) {
+            for (String end : List.of("COMMIT", "ROLLBACK")) {
+                a.run("DELETE FROM u WHERE true", "INSERT INTO u VALUES (1, 'ada')");
+                a.run("BEGIN", "DELETE FROM u WHERE k = 1");
+                b.run(READ_COMMITTED);
+                Supplier<String> second = b.start("INSERT INTO u SELECT * FROM (VALUES "
+                        + insert.replace(")", ")) WHERE EXISTS (SELECT 1 FROM t)"));
+                assertThat(second.get()).as(insert).isEqualTo(WAITING);
+
+                a.run(end);
+                assertThat(cluster.await(second))
+                        .as(insert + end)
+                        .startsWith(
+                                end.equals("COMMIT")
+                                        ? "INSERT 0 1"
+                                        : insert.endsWith(")") ? "23505" : "INSERT 0 0");
+                b.run("COMMIT");
+            }
+        }
+    }
+
+    /** Source: cockroachdb/cockroach#117627. */
+    @Test
+    void when_aRowIsLockedForUpdate_then_readsWaitOnlyIfBothAreSerializable() {
+        for (String holder : List.of("BEGIN", READ_COMMITTED)) {
+            for (String reader : List.of("BEGIN", READ_COMMITTED)) {
+                a.run(holder, "SELECT v FROM t WHERE k = 1 FOR UPDATE");
+                b.run(reader);
+                Supplier<String> count = b.start("SELECT count(*) FROM t");
+                assertThat(count.get())
+                        .as(holder + reader)
+                        .isEqualTo(
+                                holder.equals("BEGIN") && reader.equals("BEGIN")
+                                        ? WAITING
+                                        : "[[2]]");
+
+                a.run("COMMIT");
+                assertThat(cluster.await(count)).isEqualTo("[[2]]");
+                b.run("COMMIT");
+            }
+        }
+    }
+
+    /** Source: "select-for-update", Lock strengths. */
+    @Test
+    void when_serializableSkipsLockedRowsForShare_then_itTakesNoLock() {
+        String share = "SELECT k FROM parent WHERE k < 3 FOR SHARE SKIP LOCKED";
+        assertThat(locks("BEGIN", share)).isFalse();
+        assertThat(locks(READ_COMMITTED, share)).isTrue();
+
+        a.run("BEGIN", "SELECT v FROM parent WHERE k = 1 FOR UPDATE");
+        assertThat(b.start(share).get()).isEqualTo("[[2]]");
+    }
+
+    /** Source: "column-families". */
+    @Test
+    void when_twoUpdateOtherFamiliesOfARow_then_neitherWaitsAndBothCount() {
+        a.run(
+                "CREATE TABLE f (k INT8 PRIMARY KEY, x INT8 NOT NULL, y INT8 NOT NULL, FAMILY one (k, x), FAMILY two (y))");
+        for (String begin : List.of("BEGIN", READ_COMMITTED)) {
+            a.run("UPSERT INTO f VALUES (1, 0, 0)", begin, "UPDATE f SET x = x + 1 WHERE k = 1");
+            b.run(begin);
+            assertThat(b.start("UPDATE f SET y = y + 1 WHERE k = 1").get()).isEqualTo("UPDATE 1");
+            b.run("COMMIT");
+            assertThat(b.start("UPDATE f SET y = y + 1 WHERE k = 1 RETURNING y").get())
+                    .isEqualTo("[[2]]");
+            a.run("UPDATE f SET x = x + 1 WHERE k = 1");
+            assertThat(a.run("SELECT x, y FROM f")).isEqualTo("[[2, 2]]");
+
+            Supplier<String> same = b.start("UPDATE f SET x = x + 10 WHERE k = 1");
+            Supplier<String> both =
+                    cluster.connect("root").start("UPDATE f SET y = y + 10 WHERE k = 1 AND x > 0");
+            assertThat(List.of(same.get(), both.get())).as(begin).containsOnly(WAITING);
+            a.run("COMMIT");
+            assertThat(List.of(cluster.await(same), cluster.await(both))).containsOnly("UPDATE 1");
+            assertThat(a.run("SELECT x, y FROM f")).isEqualTo("[[12, 12]]");
+        }
+
+        // The lock of a family is lost with the lease, and the commit notices the other writer.
+        a.run("BEGIN", "UPDATE f SET x = x + 1 WHERE k = 1");
+        cluster.moveLeases("f");
+        b.run("UPDATE f SET x = 0 WHERE k = 1");
+        assertThat(a.result("COMMIT")).startsWith("40001");
+    }
+
+    /** Source: "transactions", Automatic retries. */
+    @Test
+    void when_aStatementKeepsLosing_then_onlyReadCommittedHasALimit() {
+        a.run("BEGIN", "UPDATE t SET v = 11 WHERE k = 1");
+        b.run("SET max_retries_for_read_committed = 0", READ_COMMITTED);
+        Supplier<String> update = b.start("UPDATE t SET v = v + 1 WHERE v < 20");
+        a.run("COMMIT");
+        assertThat(cluster.await(update))
+                .contains("40001", "set by max_retries_for_read_committed=0");
+
+        // Its fixed timestamp is below the closed one at each commit.
+        a.run("SET statement_timeout = '100s'");
+        Supplier<String> hopeless = a.start(
+                "UPSERT INTO t SELECT 1, 0 WHERE cluster_logical_timestamp() > 0 AND pg_sleep(3.5) IS NOT NULL");
+        cluster.test.runFor(90);
+        assertThat(hopeless.get()).isEqualTo(WAITING);
+        assertThat(cluster.await(hopeless)).startsWith("57014");
+    }
+
+    /** Source: "architecture/transaction-layer", TxnWaitQueue. */
+    @Test
+    void when_aStatementWritesSeveralBatches_then_itHoldsTheFirstWhileItWaits() {
+        int deadlocks = cluster.test.changes("txn.deadlocked").size();
+        a.run("BEGIN", "UPSERT INTO t VALUES (3, 0)");
+        b.run("SET statement_timeout = '2s'");
+        Supplier<String> large =
+                b.start("UPSERT INTO t SELECT g, 0 FROM generate_series(10003, 3, -1) AS g");
+        cluster.test.runFor(0.5);
+
+        a.run("UPSERT INTO t VALUES (10003, 0)");
+        assertThat(cluster.test.changes("txn.deadlocked")).hasSizeGreaterThan(deadlocks);
+        assertThat(cluster.await(large)).startsWith("57014");
     }
 
     /** Source: "architecture/transaction-layer", Read refreshing. */

@@ -135,7 +135,9 @@ class IsolationLevelsTest {
                 "UPDATE t SET v = 22 WHERE k = 2",
                 "SET LOCAL statement_timeout = '300ms'");
         assertThat(b.result("UPDATE t SET v = 0 WHERE k IN (1, 2)")).startsWith("57014");
-        assertThat(b.run("ROLLBACK TO s", "COMMIT", "SELECT v FROM t")).isEqualTo("[[10], [21]]");
+        b.run("ROLLBACK TO s", "COMMIT");
+        a.run("COMMIT");
+        assertThat(b.run("SELECT v FROM t")).isEqualTo("[[10], [21]]");
     }
 
     @Test

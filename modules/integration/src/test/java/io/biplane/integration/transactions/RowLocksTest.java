@@ -30,7 +30,7 @@ class RowLocksTest {
     }
 
     @Test
-    void when_aLockIsLostWithTheLease_then_theCommitFails() {
+    void when_aLockIsLostWithTheLease_then_onlyTheWriterOfThatRowFails() {
         for (String last : List.of("UPDATE t SET v = 0 WHERE k = 1", "SELECT 1")) {
             a.run("BEGIN", "SELECT v FROM t WHERE k = 1 FOR UPDATE");
             cluster.moveLeases();
@@ -38,7 +38,7 @@ class RowLocksTest {
 
             String outcome = a.result(last) + a.result("COMMIT");
 
-            assertThat(outcome).as(last).contains("40001");
+            assertThat(outcome).as(last).contains(last.startsWith("UPDATE") ? "40001" : "COMMIT");
         }
         assertThat(b.run("SELECT v FROM t WHERE k = 1")).isEqualTo("[[12]]");
     }

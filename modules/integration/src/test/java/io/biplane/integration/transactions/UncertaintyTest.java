@@ -30,6 +30,7 @@ class UncertaintyTest {
         run(reader, "CREATE TABLE t (k INT8 PRIMARY KEY, v INT8)");
         run(writer, "INSERT INTO t VALUES (-1, 0)");
         run(writer, "INSERT INTO t VALUES (1, 0), (2, 0)");
+        test.runFor(3); // the first lease transfers of a new cluster can take a second
         run(reader, "BEGIN");
     }
 

@@ -122,6 +122,10 @@ public sealed interface BatchReply {
         /** Another transaction has aborted it. */
         public static final TxnAborted RECORD_FOUND =
                 new TxnAborted("ABORT_REASON_ABORTED_RECORD_FOUND");
+
+        /** The commit is a repetition. Its coordinator reports that as {@link Ambiguous}. */
+        public static final TxnAborted POSSIBLE_REPLAY =
+                new TxnAborted("ABORT_REASON_ALREADY_COMMITTED_OR_ROLLED_BACK_POSSIBLE_REPLAY");
     }
 
     /** An admin request cannot be carried out as asked; nothing was changed. */

@@ -181,6 +181,13 @@ public record BatchRequest(
         return locking().strength() != Locking.Strength.NONE;
     }
 
+    /** Whether it reads without locks, and leaves out the rows that others have locked. */
+    public boolean onlySkipsLocked() {
+        return !isLockingRead()
+                && locking().policy() == Locking.Wait.SKIP_LOCKED
+                && requests.stream().allMatch(KvRequest::returnsRows);
+    }
+
     /** Whether it is one range's part of a commit over ranges, staged at {@link #readAt}. */
     public boolean laysIntents() {
         return meta().isPresent() && !readAt.isZero() && writes();

@@ -74,14 +74,6 @@ public sealed interface KvRequest {
      * in the same atomic step as its writes.
      */
     record Refresh(Span span, Timestamp since) implements KvRequest {
-        /** Checks nothing, but keeps later writes in the span above the time of its batch. */
-        public static Refresh mark(Span span) {
-            return new Refresh(span, Timestamp.MAX);
-        }
-
-        public boolean isMark() {
-            return since.equals(Timestamp.MAX);
-        }
 
         @Override
         public RequestTraits traits() {

@@ -19,7 +19,10 @@ final class LockCodec {
     private LockCodec() {}
 
     static void write(ByteWriter out, Locking locking) {
-        out.constant(locking.strength()).constant(locking.policy()).varint(locking.timeoutNanos());
+        out.constant(locking.strength())
+                .constant(locking.policy())
+                .varint(locking.timeoutNanos())
+                .signedVarint(locking.parts());
     }
 
     static Locking readLocking(ByteReader in, boolean isReplicated) {
@@ -27,13 +30,17 @@ final class LockCodec {
                 in.constant(Locking.Strength.values()),
                 in.constant(Locking.Wait.values()),
                 in.varint(),
-                isReplicated);
+                isReplicated,
+                in.signedVarint());
     }
 
     static void write(ByteWriter out, TxnView view) {
         out.bool(view.reader().isPresent());
         view.reader().ifPresent(id -> BatchCodec.write(out, id));
-        out.signedVarint(view.readPriority()).timestamp(view.commitAt()).bool(view.isFixed());
+        out.signedVarint(view.readPriority())
+                .timestamp(view.commitAt())
+                .bool(view.isFixed())
+                .bool(view.isRepeatable());
     }
 
     static TxnView readView(ByteReader in) {
@@ -41,6 +48,7 @@ final class LockCodec {
                 in.bool() ? Optional.of(BatchCodec.readId(in)) : Optional.empty(),
                 (int) in.signedVarint(),
                 in.timestamp(),
+                in.bool(),
                 in.bool());
     }
 

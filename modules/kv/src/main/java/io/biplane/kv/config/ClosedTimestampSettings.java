@@ -1,5 +1,6 @@
 package io.biplane.kv.config;
 
+import io.biplane.base.key.Timestamp;
 import io.biplane.settings.kv.Nanos;
 import io.biplane.settings.registry.LiveSettings;
 import io.biplane.settings.registry.Setting;
@@ -28,6 +29,16 @@ public final class ClosedTimestampSettings {
     private static final long ROUND_TRIP_NANOS = 150 * Nanos.MILLIS;
 
     private ClosedTimestampSettings() {}
+
+    /**
+     * The time at or below which no new write lands, also on a range that publishes no closed
+     * timestamp. A {@link #TARGET_DURATION} of 0 pushes nothing.
+     */
+    public static Timestamp writeFloor(Timestamp now, Duration target) {
+        return target.isZero()
+                ? Timestamp.ZERO
+                : Timestamp.of(Math.max(0, now.wallNanos() - target.toNanos()));
+    }
 
     /**
      * How far ahead of its clock a global range closes timestamps: a reader's uncertainty, a

@@ -57,6 +57,7 @@ public final class FollowerReads {
     /** Whether a replica that has closed the future may serve a read or refresh of the present. */
     public static boolean isEligibleIfGlobal(BatchRequest batch, LiveSettings settings) {
         return !batch.isLockingRead()
+                && !batch.onlySkipsLocked()
                 && settings.value(ENABLED)
                 && batch.requests().stream()
                         .allMatch(request -> isOwnRead(batch, request)

@@ -28,6 +28,8 @@ import java.util.function.LongSupplier;
 public final class Coordinator {
     static final BatchReply ABORTED = BatchReply.TxnAborted.RECORD_FOUND;
 
+    static final BatchReply UNANSWERED =
+            new BatchReply.Ambiguous("an earlier attempt was not answered");
     private static final BatchReply DEADLOCKED =
             new BatchReply.TxnAborted("ABORT_REASON_PUSHER_ABORTED");
 
@@ -76,7 +78,7 @@ public final class Coordinator {
         router.send(batch, routed -> {
             if (routed instanceof Routed.Replied replied) {
                 txn.ifPresent(own -> own.waitsFor.clear());
-                caller.accept(replied.reply());
+                caller.accept(cannotTell(batch, replied) ? UNANSWERED : replied.reply());
                 if (txn.isPresent() && batch.writes()) {
                     if (replied.reply() instanceof BatchReply.Ok) {
                         // The range has released its locks with the commit.
@@ -88,6 +90,19 @@ public final class Coordinator {
                 commitOverRanges(batch, routed.isInDoubt(), caller);
             }
         });
+    }
+
+    /**
+     * Whether a client's commit may have been applied, and its repetition has failed. Source:
+     * cockroachdb/cockroach#10154.
+     */
+    private static boolean cannotTell(BatchRequest batch, Routed.Replied replied) {
+        return switch (replied.reply()) {
+            case BatchReply.Ok _, BatchReply.Ambiguous _, BatchReply.LockNotAvailable _ -> false;
+            case BatchReply failure ->
+                failure.equals(BatchReply.TxnAborted.POSSIBLE_REPLAY)
+                        || (replied.isInDoubt() && !batch.view().isRepeatable());
+        };
     }
 
     private void sendLockingRead(BatchRequest batch, OpenTxn txn, Consumer<BatchReply> caller) {
@@ -166,10 +181,7 @@ public final class Coordinator {
         if (txn.isReleased) {
             // It was aborted while the batch was routed, and must not lay intents after that.
             open.remove(txn.meta.id());
-            caller.accept(
-                    isInDoubt
-                            ? new BatchReply.Ambiguous("an earlier attempt was not answered")
-                            : txn.abort.orElse(ABORTED));
+            caller.accept(isInDoubt ? UNANSWERED : txn.abort.orElse(ABORTED));
             return;
         }
         ParallelCommit commit =

@@ -98,9 +98,8 @@ final class ParallelCommit {
             at = rounds == 0 ? own : pushedTo.next();
         }
         List<KvRequest> needed = batch.requests().stream()
-                .filter(request -> !(request instanceof KvRequest.Refresh read)
-                        || read.isMark()
-                        || at.isAfter(read.since()))
+                .filter(request ->
+                        !(request instanceof KvRequest.Refresh read) || at.isAfter(read.since()))
                 .toList();
         rounds++;
         if (isInDoubt) {
@@ -118,7 +117,7 @@ final class ParallelCommit {
     private Timestamp present() {
         Timestamp present = clock.now().max(at.max(pushedTo).next());
         for (KvRequest request : batch.requests()) {
-            if (request instanceof KvRequest.Refresh refresh && !refresh.isMark()) {
+            if (request instanceof KvRequest.Refresh refresh) {
                 present = present.max(refresh.since().next());
             }
         }
@@ -191,7 +190,7 @@ final class ParallelCommit {
         }
         Optional<TxnRecord> record = TxnRequests.seen(reply).map(TxnRequests.Seen::record);
         if (record.isPresent() && record.get().status() == TxnRecord.Status.COMMITTED) {
-            succeed(record.get().at());
+            onFoundCommitted(record.get().at());
             resolve(record.get());
         } else if (record.isPresent() && record.get().isFinal()) {
             fail(Coordinator.ABORTED);
@@ -216,6 +215,16 @@ final class ParallelCommit {
             start();
         } else {
             fail(new BatchReply.TxnAborted("ABORT_REASON_TIMESTAMP_CACHE_REJECTED"));
+        }
+    }
+
+    /** An earlier attempt has committed. CockroachDB has removed such a record, and cannot tell. */
+    private void onFoundCommitted(Timestamp commitAt) {
+        if (batch.view().isRepeatable()) {
+            succeed(commitAt);
+        } else {
+            isEnding = true;
+            caller.accept(Coordinator.UNANSWERED);
         }
     }
 
@@ -246,20 +255,19 @@ final class ParallelCommit {
 
     private void reportFromRecord(Optional<TxnRequests.Seen> seen, BatchReply failure) {
         if (seen.isPresent() && seen.get().record().status() == TxnRecord.Status.COMMITTED) {
-            succeed(seen.get().record().at());
+            onFoundCommitted(seen.get().record().at());
         } else if (seen.isEmpty() || TxnRecord.isOld(txn.meta, seen.get().now())) {
             // The record of an old transaction may have been committed and removed.
             caller.accept(new BatchReply.Ambiguous("the outcome of the commit is unknown"));
+        } else if (!batch.view().isRepeatable()) {
+            caller.accept(Coordinator.UNANSWERED);
         } else {
             report(failure instanceof BatchReply.Ambiguous ? Coordinator.ABORTED : failure);
         }
     }
 
     private void report(BatchReply failure) {
-        caller.accept(
-                mayBeOnePhase
-                        ? new BatchReply.Ambiguous("an earlier attempt was not answered")
-                        : failure);
+        caller.accept(mayBeOnePhase ? Coordinator.UNANSWERED : failure);
     }
 
     private void resolve(TxnRecord record) {

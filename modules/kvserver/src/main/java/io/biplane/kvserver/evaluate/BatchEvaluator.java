@@ -14,6 +14,7 @@ import io.biplane.kv.api.TxnId;
 import io.biplane.kv.api.TxnMeta;
 import io.biplane.kv.api.TxnRecord;
 import io.biplane.kv.keys.TenantKeys;
+import io.biplane.kvserver.lock.HeldLock;
 import io.biplane.storage.engine.Engine;
 import io.biplane.storage.engine.WriteBatch;
 
@@ -21,8 +22,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Evaluates batches of one range against the engine. Owned by the range's replica, used only while
@@ -86,6 +89,22 @@ public final class BatchEvaluator {
         isClosing |= !closed.isZero();
     }
 
+    /** Pushes new writes above a time that the range need not have published as closed. */
+    public void pushWritesAbove(Timestamp floor) {
+        cache.raise(floor);
+    }
+
+    /** The replicated locks; see {@link ReplicatedLocks#load}. */
+    public List<HeldLock> replicatedLocks(OptionalLong handedOver) {
+        return replicatedLocks.load(handedOver, cache.floor());
+    }
+
+    /** The lowest time for the write of a pinned lock, above the reads that have passed it. */
+    public Timestamp aboveReads(HeldLock pin) {
+        return pin.at()
+                .max(cache.aboveReads(Span.of(pin.key()), Optional.of(pin.txn().id())));
+    }
+
     /**
      * Whether this replica has applied every rewrite of history that precedes the batch. A failover
      * changes the past below closed timestamps, and ends with the fence of a new epoch.
@@ -94,19 +113,26 @@ public final class BatchEvaluator {
         return fences.hasReached(batch);
     }
 
-    /** Whether an intent at or below a time lies in one of the batch's spans. */
+    /** Whether an intent or a pinned lock at or below a time lies in one of the batch's spans. */
     public boolean meetsIntent(BatchRequest batch, Timestamp upTo) {
         return upTo.isAfter(belowIntents(batch, upTo));
     }
 
-    /** The latest time up to {@code upTo} below all intents in the batch's spans. */
+    /**
+     * The latest time up to {@code upTo} below all intents and pinned locks in the batch's spans.
+     */
     public Timestamp belowIntents(BatchRequest batch, Timestamp upTo) {
         List<Intent> met = new ArrayList<>();
         for (KvRequest request : batch.requests()) {
             intents.addConflicts(batch, request.span(), upTo, met);
         }
-        return met.stream()
-                .map(intent -> Timestamp.of(intent.at().wallNanos() - 1))
+        Stream<Timestamp> pinned = replicatedLocks.all().stream()
+                .filter(lock -> lock.isPinned() && !lock.at().isAfter(upTo))
+                .filter(lock -> batch.requests().stream()
+                        .anyMatch(request -> request.span().contains(lock.key())))
+                .map(HeldLock::at);
+        return Stream.concat(met.stream().map(Intent::at), pinned)
+                .map(at -> Timestamp.of(at.wallNanos() - 1))
                 .reduce(upTo, Timestamp::min);
     }
 
@@ -245,7 +271,7 @@ public final class BatchEvaluator {
             return Evaluation.failed(failure.get());
         }
         BatchReply.Ok reply = new BatchReply.Ok(List.of(progress), at);
-        records.note(batch.txn(), reply, effect);
+        records.note(batch.txn(), reply, now, effect);
         return new Evaluation(reply, Optional.of(effect.build()), at);
     }
 
@@ -253,14 +279,15 @@ public final class BatchEvaluator {
         boolean chosenHere = batch.readAt().isZero();
         Timestamp at = chosenHere ? now : batch.readAt();
         Timestamp uncertainTo = chosenHere ? now : batch.uncertainTo();
-        Pass pass = new Pass(engine, at, uncertainTo, at);
+        // A refresh with uncertainty also fails on the versions up to its end.
+        Timestamp lookedTo = at.max(uncertainTo);
+        Pass pass = new Pass(engine, at, uncertainTo, lookedTo);
         Optional<BatchReply> failure = run(batch, batch.requests(), pass);
         if (failure.isPresent()) {
             return Evaluation.failed(failure.get());
         }
         // An intent in the uncertainty interval may belong to a commit that was acknowledged.
-        List<Intent> met =
-                conflicts(batch, pass, chosenHere ? Timestamp.MAX : at.max(uncertainTo), at);
+        List<Intent> met = conflicts(batch, pass, chosenHere ? Timestamp.MAX : lookedTo, lookedTo);
         if (!met.isEmpty()) {
             return Evaluation.blocked(met);
         }
@@ -275,19 +302,23 @@ public final class BatchEvaluator {
             return Evaluation.failed(stale.get());
         }
         // A transaction's own refresh must not push its commit.
-        note(batch, pass, at, batch.view().reader().isPresent() ? at : now);
+        note(batch, pass, at, batch.view().reader().isPresent() || lookedTo.isAfter(at) ? at : now);
         return new Evaluation(new BatchReply.Ok(pass.responses(), at), Optional.empty(), at);
     }
 
     private Evaluation write(BatchRequest batch, UncommittedWrites uncommitted, Timestamp now) {
         Optional<BatchReply.Ok> before = records.find(batch.txn());
-        Timestamp writeAt = before.map(BatchReply.Ok::at).orElseGet(() -> writeTime(batch, now));
+        Timestamp writeAt =
+                before.map(BatchReply.Ok::at).orElseGet(() -> writeTime(batch, uncommitted, now));
         Optional<BatchReply> refused = refusal.apply(writeAt);
         if (refused.isPresent()) {
             return Evaluation.failed(refused.get());
         }
         if (before.isPresent()) {
-            return new Evaluation(before.get(), Optional.empty(), before.get().at());
+            return batch.view().isRepeatable()
+                    ? new Evaluation(
+                            before.get(), Optional.empty(), before.get().at())
+                    : Evaluation.failed(BatchReply.TxnAborted.POSSIBLE_REPLAY);
         }
         // After the replay record: a write that took effect before the fence keeps its answer.
         Optional<BatchReply> fenced = fences.refusal(batch);
@@ -322,7 +353,7 @@ public final class BatchEvaluator {
         batch.meta()
                 .ifPresent(txn ->
                         replicatedLocks.release(txn.id(), TenantKeys.span(batch.tenant()), effect));
-        records.note(batch.txn(), reply, effect);
+        records.note(batch.txn(), reply, now, effect);
         return new Evaluation(reply, Optional.of(effect.build()), writeAt);
     }
 
@@ -365,7 +396,8 @@ public final class BatchEvaluator {
             Optional<Intent> own = ownIntent(txn, key);
             isRepeated &= own.isPresent() && !stagedAt.isAfter(own.get().at());
             // Nobody has read above an intent, so it can move up whatever the cache says.
-            at = at.max(own.map(Intent::at).orElseGet(() -> lowestWriteTime(batch, Span.of(key))));
+            at = at.max(own.map(Intent::at)
+                    .orElseGet(() -> lowestWriteTime(batch, Span.of(key), uncommitted)));
         }
         BatchReply.Ok reply = new BatchReply.Ok(responses, at);
         return isRepeated
@@ -408,6 +440,9 @@ public final class BatchEvaluator {
             if (own.isEmpty() || batch.readAt().isAfter(own.get().at())) {
                 intents.put(new Intent(key, txn, at, own.isPresent(), value), effect);
             }
+            if (uncommitted.pinnedAt(key).isPresent()) {
+                replicatedLocks.release(txn.id(), Span.of(key), effect);
+            }
         });
         return Evaluation.of(reply, effect.build());
     }
@@ -443,7 +478,7 @@ public final class BatchEvaluator {
         for (KvRequest request : batch.requests()) {
             if (request instanceof KvRequest.Refresh(Span span, Timestamp since)
                     && at.isAfter(since)) {
-                Optional<Key> written = uncommitted.first(span, at);
+                Optional<Key> written = uncommitted.firstWritten(span, at);
                 if (written.isPresent()) {
                     return written.map(BatchReply.RefreshFailed::uncommitted);
                 }
@@ -456,12 +491,12 @@ public final class BatchEvaluator {
      * The transaction's own time or else the clock's, pushed above the reads served on the keys and
      * above their newest versions.
      */
-    private Timestamp writeTime(BatchRequest batch, Timestamp now) {
+    private Timestamp writeTime(BatchRequest batch, UncommittedWrites uncommitted, Timestamp now) {
         Timestamp own = batch.view().commitAt();
-        Timestamp at = own.isZero() ? now : own.max(records.oldestWrite(now));
+        Timestamp at = own.isZero() ? now : own;
         for (KvRequest request : batch.requests()) {
             if (!request.isRead()) {
-                at = at.max(lowestWriteTime(batch, request.span()));
+                at = at.max(lowestWriteTime(batch, request.span(), uncommitted));
             } else if (request instanceof KvRequest.Refresh read && read.since().isSynthetic()) {
                 at = at.max(read.since()); // the clock has not followed that read
             }
@@ -469,8 +504,12 @@ public final class BatchEvaluator {
         return at;
     }
 
-    private Timestamp lowestWriteTime(BatchRequest batch, Span row) {
-        Timestamp at = cache.lowestWrite(row, batch.view().reader())
+    private Timestamp lowestWriteTime(BatchRequest batch, Span row, UncommittedWrites uncommitted) {
+        Optional<TxnId> reader = batch.view().reader();
+        Timestamp at = uncommitted
+                .pinnedAt(row.start())
+                .map(pinned -> pinned.max(cache.aboveReads(row, reader)))
+                .orElseGet(() -> cache.lowestWrite(row, reader))
                 .max(garbage.threshold().next());
         Optional<Timestamp> newest = engine.newestTimestamp(row.start());
         return newest.isPresent() ? at.max(newest.get().next()) : at;

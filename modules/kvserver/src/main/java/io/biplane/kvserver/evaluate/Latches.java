@@ -149,6 +149,13 @@ public final class Latches {
         return granted;
     }
 
+    /** Whether nobody holds or waits for a latch that writes in the span. */
+    public boolean isUnwritten(Span span) {
+        Conflicts conflicts = new Conflicts(nextTicket);
+        writers.forOverlapping(span, conflicts);
+        return conflicts.oldest == nextTicket;
+    }
+
     /** Tickets held or waiting. */
     public int size() {
         return queue.size();

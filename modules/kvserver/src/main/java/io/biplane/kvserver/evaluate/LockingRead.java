@@ -22,7 +22,8 @@ import java.util.Optional;
 /**
  * One evaluation of a batch that locks the rows it returns. It takes the locks in order before it
  * looks for newer versions, so that a repeated read finds those rows unchanged. A batch that locks
- * keys for its writes reads nothing, and locks absent keys too.
+ * keys for its writes reads nothing, and locks absent keys too. One that only skips locked rows
+ * takes none.
  */
 @NullMarked
 public final class LockingRead {
@@ -75,7 +76,9 @@ public final class LockingRead {
                             ? scan(scan)
                             : get((KvRequest.Get) request));
         }
-        Optional<Evaluation> stopped = lockRows().or(this::newerRow).or(() -> doubt(uncommitted));
+        Optional<Evaluation> stopped = batch.isLockingRead()
+                ? lockRows().or(this::newerRow).or(() -> doubt(uncommitted))
+                : doubt(uncommitted);
         if (stopped.isPresent()) {
             return stopped.get();
         }
@@ -161,8 +164,17 @@ public final class LockingRead {
             }
             Timestamp writeAt =
                     at.max(cache.lowestWrite(Span.of(key), batch.view().reader()));
+            // A global range closes the future, which a pinned lock would hold back at once.
+            Locking.Strength strength =
+                    batch.locking().strength() == Locking.Strength.PINNED && writeAt.isSynthetic()
+                            ? Locking.Strength.WRITE
+                            : batch.locking().strength();
             taken.add(new HeldLock(
-                    key, batch.meta().orElseThrow(), batch.locking().strength(), writeAt));
+                    key,
+                    batch.meta().orElseThrow(),
+                    strength,
+                    writeAt,
+                    batch.locking().parts()));
             locks.take(taken.getLast());
         }
         return Optional.empty();

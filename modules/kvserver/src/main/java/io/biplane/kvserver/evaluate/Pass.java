@@ -173,10 +173,7 @@ final class Pass {
     }
 
     private Optional<BatchReply> refresh(KvRequest.Refresh refresh) {
-        if (refresh.isMark()) {
-            checked.add(refresh.span());
-            return done(KvResponse.Done.INSTANCE);
-        }
+
         if (!refreshTo.isAfter(refresh.since())) {
             return done(KvResponse.Done.INSTANCE); // the transaction was not pushed
         }

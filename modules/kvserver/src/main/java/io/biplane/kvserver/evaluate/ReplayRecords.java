@@ -83,7 +83,9 @@ public final class ReplayRecords {
         oldestFirst.clear();
         List<Kept> found = new ArrayList<>();
         for (LocalRecord local : engine.locals(records)) {
-            long atNanos = reader(local.value()).timestamp().wallNanos();
+            ByteReader in = reader(local.value());
+            Timestamp at = read(in).at();
+            long atNanos = (in.atEnd() ? at : in.timestamp()).wallNanos();
             found.add(new Kept(local.key(), atNanos));
         }
         found.sort((a, b) -> Long.compare(a.atNanos(), b.atNanos()));
@@ -92,19 +94,18 @@ public final class ReplayRecords {
 
     /** The answer the batch got when it took effect; empty when it has not. */
     public Optional<BatchReply.Ok> find(TxnId txn) {
-        return engine.local(key(txn)).map(ReplayRecords::read);
-    }
-
-    /** A record ages from the time of its write, so a write below this would lose it too soon. */
-    Timestamp oldestWrite(Timestamp now) {
-        return Timestamp.of(Math.max(0, now.wallNanos() - keepNanos.getAsLong() / 4));
+        return engine.local(key(txn)).map(bytes -> read(reader(bytes)));
     }
 
     /** Adds the record of a batch to its effect, and drops some old ones. */
-    void note(TxnId txn, BatchReply.Ok reply, WriteBatch.Builder effect) {
+    void note(TxnId txn, BatchReply.Ok reply, Timestamp now, WriteBatch.Builder effect) {
         Key key = key(txn);
-        effect.putLocal(key, bytes(reply));
-        long horizonNanos = reply.at().wallNanos() - keepNanos.getAsLong();
+        // A record ages from the time of its write. One that lies far back says when it was made.
+        boolean isBackdated = now.wallNanos() - reply.at().wallNanos() > keepNanos.getAsLong() / 4;
+        Timestamp madeAt = isBackdated ? now : reply.at();
+        ByteWriter record = write(reply);
+        effect.putLocal(key, (isBackdated ? record.timestamp(now) : record).toBytes());
+        long horizonNanos = madeAt.wallNanos() - keepNanos.getAsLong();
         for (int i = 0; i < DROPPED_A_BATCH && !oldestFirst.isEmpty(); i++) {
             if (oldestFirst.peekFirst().atNanos() >= horizonNanos) {
                 break;
@@ -114,7 +115,7 @@ public final class ReplayRecords {
                 effect.removeLocal(old);
             }
         }
-        oldestFirst.addLast(new Kept(key, reply.at().wallNanos()));
+        oldestFirst.addLast(new Kept(key, madeAt.wallNanos()));
     }
 
     private Key key(TxnId txn) {
@@ -126,7 +127,7 @@ public final class ReplayRecords {
                         .toBytes());
     }
 
-    private static byte[] bytes(BatchReply.Ok reply) {
+    private static ByteWriter write(BatchReply.Ok reply) {
         ByteWriter out = new ByteWriter(RECORD_BYTES)
                 .varint(FORMAT)
                 .timestamp(reply.at())
@@ -146,7 +147,7 @@ public final class ReplayRecords {
                 throw new InvariantViolation("no stored form of " + response.getClass());
             }
         }
-        return out.toBytes();
+        return out;
     }
 
     private static void writeRows(ByteWriter out, KvResponse.Rows rows) {
@@ -164,8 +165,7 @@ public final class ReplayRecords {
         return in;
     }
 
-    private static BatchReply.Ok read(byte[] bytes) {
-        ByteReader in = reader(bytes);
+    private static BatchReply.Ok read(ByteReader in) {
         Timestamp at = in.timestamp();
         int count = in.i32();
         List<KvResponse> responses = new ArrayList<>(count);

@@ -24,7 +24,10 @@ public final class TimestampCache {
     private SegmentPage older = new SegmentPage();
 
     /** Nothing was read above this on keys not in a page. Rises only. */
-    private Timestamp lowWater;
+    private Timestamp lowWater = Timestamp.ZERO;
+
+    /** No new write lands at or below this: the start of the lease, or a closed timestamp. */
+    private Timestamp floor;
 
     /**
      * A cache of a lease that begins at {@code lowWater}: reads under earlier leases were at or
@@ -35,7 +38,7 @@ public final class TimestampCache {
     }
 
     TimestampCache(Timestamp lowWater, int pageSegments) {
-        this.lowWater = lowWater;
+        this.floor = lowWater;
         this.pageSegments = pageSegments;
     }
 
@@ -57,18 +60,27 @@ public final class TimestampCache {
         }
     }
 
-    /** Notes that all keys were read at {@code at}. */
+    /** Keeps new writes of all keys above {@code at}. */
     public void raise(Timestamp at) {
-        lowWater = lowWater.max(at);
+        floor = floor.max(at);
+    }
+
+    Timestamp floor() {
+        return floor;
     }
 
     /** No key of the span was read above the result. */
     public Timestamp highest(Span span) {
-        return latest(span).at();
+        return latest(span).at().max(floor);
     }
 
     /** The lowest time at which a transaction may write in the span. */
     Timestamp lowestWrite(Span span, Optional<TxnId> writer) {
+        return aboveReads(span, writer).max(floor.next());
+    }
+
+    /** The same for a write whose lock is pinned, which only the reads of this lease push. */
+    Timestamp aboveReads(Span span, Optional<TxnId> writer) {
         Read latest = latest(span);
         return writer.isPresent() && writer.equals(latest.reader())
                 ? latest.at()
@@ -83,14 +95,15 @@ public final class TimestampCache {
 
     /** No key was read above the result; travels with a lease transfer. */
     public Timestamp summary() {
-        return lowWater.max(newer.highest()).max(older.highest());
+        return floor.max(lowWater).max(newer.highest()).max(older.highest());
     }
 
     /** Forgets the past at the start of a new lease: everything was read at {@code mark}. */
     public void reset(Timestamp mark) {
         newer = new SegmentPage();
         older = new SegmentPage();
-        lowWater = mark;
+        lowWater = Timestamp.ZERO;
+        floor = mark;
     }
 
     /** @param reader empty if it is unknown, or if several have read at that time */

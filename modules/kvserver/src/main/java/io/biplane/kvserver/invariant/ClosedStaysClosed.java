@@ -6,6 +6,7 @@ import io.biplane.kvserver.command.ProposalId;
 import io.biplane.kvserver.command.ReplicatedCommand;
 import io.biplane.kvserver.evaluate.Intent;
 import io.biplane.kvserver.evaluate.Intents;
+import io.biplane.kvserver.evaluate.ReplicatedLocks;
 import io.biplane.storage.engine.Version;
 import io.biplane.storage.engine.WriteOperation;
 
@@ -19,7 +20,8 @@ import java.util.TreeSet;
 
 /**
  * Checks that no write takes effect at or below a timestamp that its range has closed. An intent
- * counts when it is first laid, not when it is moved or resolved.
+ * counts when it is first laid, not when it is moved or resolved. A write that replaces a
+ * replicated lock does not count, because followers have seen that.
  */
 @NullMarked
 final class ClosedStaysClosed {
@@ -54,16 +56,24 @@ final class ClosedStaysClosed {
             return Optional.empty();
         }
         Set<Key> resolved = new TreeSet<>();
+        Set<Key> unlocked = new TreeSet<>();
+        command.batch()
+                .operations()
+                .forEach(
+                        operation -> ReplicatedLocks.removedBy(operation).ifPresent(unlocked::add));
         for (WriteOperation operation : command.batch().operations()) {
             Intents.removedBy(operation).ifPresent(resolved::add);
             Optional<Intent> late = Intents.laidBy(operation)
-                    .filter(intent -> !intent.isMoved() && !intent.at().isAfter(closed));
+                    .filter(intent -> !intent.isMoved()
+                            && !unlocked.contains(intent.key())
+                            && !intent.at().isAfter(closed));
             if (late.isPresent()) {
                 return Optional.of(
                         Version.tombstone(late.get().key(), late.get().at()));
             }
             if (operation instanceof WriteOperation.Put put
                     && !resolved.contains(put.version().key())
+                    && !unlocked.contains(put.version().key())
                     && !put.version().at().isAfter(closed)) {
                 return Optional.of(put.version());
             }

@@ -3,6 +3,7 @@ package io.biplane.kvserver.lock;
 import io.biplane.base.invariant.Invariant;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
+import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.LockState;
 import io.biplane.kv.api.Locking;
 import io.biplane.kv.api.TxnId;
@@ -26,7 +27,8 @@ import java.util.function.Predicate;
  * The row locks of one range, each with a queue. A request may pass a key when it is compatible
  * with the holders and nobody is ahead of it. The queue is ordered by arrival, except that a holder
  * that upgrades its lock comes first, and then the higher priorities. A plain reader waits only for
- * an uncommitted write, and goes before them all.
+ * a lock that {@linkplain Locking.Strength#stopsReaders stops readers}, and goes before them all.
+ * Requests for different parts of a row do not wait for each other.
  *
  * <p>The head of a queue keeps its place until it {@linkplain #leave leaves}, so nobody overtakes
  * it between being woken and being evaluated. Queueing, leaving and releasing take logarithmic
@@ -38,13 +40,15 @@ public final class LockTable {
      *
      * @param batch identifies it. It waits for one key at a time
      * @param txn empty for a writer that holds no locks
-     * @param isReader whether it takes no lock, and only waits until the key has no uncommitted
-     *     write
+     * @param isReader whether it takes no lock, and only waits until no lock on the key stops
+     *     readers
+     * @param parts see {@link Locking#parts}
      */
-    public record Claim(TxnId batch, Optional<TxnMeta> txn, boolean isExclusive, boolean isReader) {
-        /** Of a request that locks or writes the key. */
+    public record Claim(
+            TxnId batch, Optional<TxnMeta> txn, boolean isExclusive, boolean isReader, long parts) {
+        /** Of a request that locks or writes the whole row. */
         public Claim(TxnId batch, Optional<TxnMeta> txn, boolean isExclusive) {
-            this(batch, txn, isExclusive, false);
+            this(batch, txn, isExclusive, false, Locking.WHOLE);
         }
 
         /** Its transaction's, or the normal one. */
@@ -53,7 +57,31 @@ public final class LockTable {
         }
     }
 
-    private record Holder(TxnMeta txn, long sinceNanos) {}
+    private static final class Holder {
+        private final TxnMeta txn;
+        private final long sinceNanos;
+
+        /** The parts that it has locked in any way, and those of them that are exclusive. */
+        private long parts;
+
+        private long exclusiveParts;
+
+        /** Its lock, if that stops readers. */
+        private Optional<HeldLock> write = Optional.empty();
+
+        Holder(TxnMeta txn, long sinceNanos) {
+            this.txn = txn;
+            this.sinceNanos = sinceNanos;
+        }
+
+        boolean blocks(Claim claim) {
+            return !claim.txn().equals(Optional.of(txn))
+                    && (claim.isReader()
+                            ? write.isPresent()
+                            : (claim.parts() & (claim.isExclusive() ? parts : exclusiveParts))
+                                    != 0);
+        }
+    }
 
     private record Place(Claim claim, Key key, int rank, long arrival, long sinceNanos) {}
 
@@ -65,10 +93,6 @@ public final class LockTable {
         private final Map<TxnId, Holder> holders = new LinkedHashMap<>(2);
 
         private final TreeSet<Place> queue = new TreeSet<>(ORDER);
-        private boolean isExclusive;
-
-        /** The uncommitted write of its exclusive holder. */
-        private Optional<HeldLock> write = Optional.empty();
 
         boolean isHeldBy(Claim claim) {
             return claim.txn().isPresent()
@@ -76,11 +100,15 @@ public final class LockTable {
         }
 
         boolean isCompatible(Claim claim) {
-            if (claim.isReader()) {
-                return write.isEmpty();
-            }
-            return holders.size() == (isHeldBy(claim) ? 1 : 0)
-                    || (!isExclusive && !claim.isExclusive());
+            return holders.values().stream().noneMatch(holder -> holder.blocks(claim));
+        }
+
+        /** Whether nobody who is ahead of the request in the queue wants one of its parts. */
+        boolean isNext(Claim claim) {
+            return queue.stream()
+                    .map(Place::claim)
+                    .takeWhile(ahead -> !ahead.batch().equals(claim.batch()))
+                    .noneMatch(ahead -> (ahead.parts() & claim.parts()) != 0);
         }
     }
 
@@ -96,6 +124,9 @@ public final class LockTable {
     private final Map<TxnId, Set<TxnId>> queued = new LinkedHashMap<>();
 
     private final Set<TxnId> woken = new LinkedHashSet<>();
+    /** When each pinned lock was taken that is not yet among the replicated ones. */
+    private final TreeMap<Key, Long> unstored = new TreeMap<>();
+
     private long arrivals;
 
     /** The number of keys that are locked or waited for. */
@@ -107,10 +138,7 @@ public final class LockTable {
     public boolean admits(Claim claim, Key key) {
         Lock lock = locks.get(key);
         return lock == null
-                || (lock.isCompatible(claim)
-                        && (lock.isHeldBy(claim)
-                                || lock.queue.isEmpty()
-                                || lock.queue.first().claim().batch().equals(claim.batch())));
+                || (lock.isCompatible(claim) && (lock.isHeldBy(claim) || lock.isNext(claim)));
     }
 
     /** Locks a key that {@linkplain #admits admits} the request, for its transaction. */
@@ -122,38 +150,100 @@ public final class LockTable {
     private void grant(Claim claim, Key key, long nowNanos) {
         TxnMeta txn = claim.txn().orElseThrow();
         Lock lock = locks.computeIfAbsent(key, first -> new Lock());
-        lock.isExclusive = claim.isExclusive() || (lock.isExclusive && lock.isHeldBy(claim));
-        lock.holders.putIfAbsent(txn.id(), new Holder(txn, nowNanos));
+        Holder holder = lock.holders.computeIfAbsent(txn.id(), _ -> new Holder(txn, nowNanos));
+        holder.parts |= claim.parts();
+        holder.exclusiveParts |= claim.isExclusive() ? claim.parts() : 0;
         hold(txn, key);
     }
 
-    /** The holder of a key has written it. The time of its first write counts. */
-    public void markWritten(HeldLock write) {
-        Lock lock = lockAt(write.key());
-        lock.write = lock.write.or(() -> Optional.of(write));
+    /** The holder of a key has locked it with a strength that stops readers. */
+    public void markWritten(HeldLock write, long nowNanos) {
+        Holder holder = holder(write.txn().id(), write.key()).orElseThrow();
+        Optional<HeldLock> before = holder.write;
+        if (before.filter(HeldLock::isPinned).isPresent()) {
+            holder.write = before.map(pin -> write.isPinned() ? pin.raisedTo(write.at()) : pin);
+        } else if (write.isPinned()) {
+            holder.write = Optional.of(write);
+            unstored.put(write.key(), nowNanos);
+        } else if (before.isEmpty()
+                || (write.strength().isForWrite() && !before.get().strength().isForWrite())) {
+            holder.write = Optional.of(write);
+        }
+    }
+
+    private Optional<Holder> holder(TxnId txn, Key key) {
+        return Optional.ofNullable(locks.get(key)).map(lock -> lock.holders.get(txn));
+    }
+
+    /** Whether a transaction has an exclusive lock on a row, or on a part of it. */
+    public boolean isExclusiveTo(TxnId txn, Key key) {
+        return holder(txn, key).filter(holder -> holder.exclusiveParts != 0).isPresent();
+    }
+
+    /** A transaction's pinned lock on a key. */
+    public Optional<HeldLock> pin(TxnId txn, Key key) {
+        return holder(txn, key).flatMap(holder -> holder.write).filter(HeldLock::isPinned);
+    }
+
+    /** The pinned locks in a span, by key. */
+    public List<HeldLock> pins(Span span) {
+        return locks.subMap(span.start(), span.end()).values().stream()
+                .flatMap(lock -> lock.holders.values().stream())
+                .flatMap(holder -> holder.write.stream())
+                .filter(HeldLock::isPinned)
+                .toList();
+    }
+
+    /** Moves a pinned lock up to a time. */
+    public void push(HeldLock pin, Timestamp lowest) {
+        holder(pin.txn().id(), pin.key()).orElseThrow().write = Optional.of(pin.raisedTo(lowest));
+    }
+
+    /** The pinned locks that were taken up to an instant and are not replicated yet. */
+    public List<HeldLock> unstored(long upToNanos) {
+        return unstored.entrySet().stream()
+                .filter(taken -> taken.getValue() <= upToNanos)
+                .flatMap(taken -> pins(Span.of(taken.getKey())).stream())
+                .toList();
+    }
+
+    public boolean hasUnstored() {
+        return !unstored.isEmpty();
+    }
+
+    /** A pinned lock is among the replicated ones. */
+    public void markStored(HeldLock pin) {
+        pin(pin.txn().id(), pin.key()).ifPresent(_ -> unstored.remove(pin.key()));
     }
 
     /** Adds a replicated lock, in place of any that conflict with it. */
     public void restore(HeldLock stored, long nowNanos) {
         TxnMeta txn = stored.txn();
-        Claim claim =
-                new Claim(txn.id(), Optional.of(txn), stored.strength() != Locking.Strength.SHARED);
+        Claim claim = new Claim(
+                txn.id(),
+                Optional.of(txn),
+                stored.strength() != Locking.Strength.SHARED,
+                false,
+                stored.parts());
         Lock known = locks.get(stored.key());
         if (known != null && !known.isCompatible(claim)) {
             blockers(claim, stored.key(), Long.MAX_VALUE)
                     .forEach(other -> release(other.id(), Span.of(stored.key())));
         }
         grant(claim, stored.key(), nowNanos);
-        if (stored.strength() == Locking.Strength.WRITE) {
-            markWritten(stored);
+        if (stored.strength().stopsReaders() && pin(txn.id(), stored.key()).isEmpty()) {
+            markWritten(stored, nowNanos);
+            markStored(stored);
         }
     }
 
-    /** The first key in a span whose uncommitted write passes a test. */
+    /** The first key in a span with a lock that stops readers and passes a test. */
     public Optional<Key> firstWrite(Span span, Predicate<HeldLock> test) {
         for (Lock lock : locks.subMap(span.start(), span.end()).values()) {
-            if (lock.write.filter(test).isPresent()) {
-                return lock.write.map(HeldLock::key);
+            for (Holder holder : lock.holders.values()) {
+                if (holder.write.filter(test).isPresent()) {
+                    return holder.write.map(HeldLock::key);
+                }
             }
         }
         return Optional.empty();
@@ -215,7 +305,7 @@ public final class LockTable {
     public void release(TxnId txn, Span span) {
         for (Key key : unhold(txn, span)) {
             lockAt(key).holders.remove(txn);
-            lockAt(key).write = Optional.empty();
+            unstored.remove(key);
             settle(key);
         }
     }
@@ -234,15 +324,26 @@ public final class LockTable {
         return keys;
     }
 
-    /** Wakes the head of a key's queue if it may go on, or forgets a key that nobody needs. */
+    /**
+     * Wakes the first in a key's queue for each part if it may go on, or forgets a key that nobody
+     * needs.
+     */
     private void settle(Key key) {
         Lock lock = lockAt(key);
-        if (!lock.queue.isEmpty()) {
-            Claim head = lock.queue.first().claim();
-            if (lock.isCompatible(head)) {
-                woken.add(head.batch());
+        long wanted = 0;
+        for (Place place : lock.queue) {
+            Claim claim = place.claim();
+            // Holders and readers are at the front, and wait for nobody in the queue.
+            if (wanted == Locking.WHOLE && place.rank() != Integer.MAX_VALUE) {
+                break;
             }
-        } else if (lock.holders.isEmpty()) {
+            if (((claim.parts() & wanted) == 0 || lock.isHeldBy(claim))
+                    && lock.isCompatible(claim)) {
+                woken.add(claim.batch());
+            }
+            wanted |= claim.parts();
+        }
+        if (lock.queue.isEmpty() && lock.holders.isEmpty()) {
             locks.remove(key);
         }
     }
@@ -266,15 +367,14 @@ public final class LockTable {
                 .toList();
     }
 
-    /** The other transactions that have held the key since an instant or longer. */
+    /** The transactions in a request's way that have held the key since an instant or longer. */
     public List<TxnMeta> blockers(Claim claim, Key key, long sinceNanos) {
         Lock lock = locks.get(key);
         return lock == null
                 ? List.of()
                 : lock.holders.values().stream()
-                        .filter(holder -> holder.sinceNanos() <= sinceNanos)
-                        .map(Holder::txn)
-                        .filter(txn -> !claim.txn().equals(Optional.of(txn)))
+                        .filter(holder -> holder.sinceNanos <= sinceNanos && holder.blocks(claim))
+                        .map(holder -> holder.txn)
                         .toList();
     }
 
@@ -308,8 +408,8 @@ public final class LockTable {
         moved.forEach((key, lock) -> {
             right.locks.put(key, lock);
             lock.holders.values().forEach(holder -> {
-                unhold(holder.txn().id(), span);
-                right.hold(holder.txn(), key);
+                unhold(holder.txn.id(), span);
+                right.hold(holder.txn, key);
             });
             lock.queue.forEach(place -> {
                 unindex(place);
@@ -317,6 +417,9 @@ public final class LockTable {
             });
         });
         moved.clear();
+        Map<Key, Long> movedPins = unstored.subMap(span.start(), span.end());
+        right.unstored.putAll(movedPins);
+        movedPins.clear();
         return right;
     }
 
@@ -325,7 +428,11 @@ public final class LockTable {
         List<LockState> states = new ArrayList<>();
         locks.subMap(span.start(), span.end()).forEach((key, lock) -> {
             lock.holders.forEach((id, holder) -> states.add(new LockState(
-                    key, Optional.of(id), lock.isExclusive, true, nowNanos - holder.sinceNanos())));
+                    key,
+                    Optional.of(id),
+                    holder.exclusiveParts != 0,
+                    true,
+                    nowNanos - holder.sinceNanos)));
             lock.queue.forEach(place -> states.add(new LockState(
                     key,
                     place.claim().txn().map(TxnMeta::id),

@@ -4,11 +4,11 @@
  * <p>Entry types: {@link io.biplane.kvserver.lock.LockTable} and
  * {@link io.biplane.kvserver.lock.Dependents}.
  *
- * <p>Invariants: a key has one exclusive holder, or only shared ones. No request overtakes one of
- * the same priority in a queue, unless it holds the lock already.
+ * <p>Invariants: each part of a row has one exclusive holder, or only shared ones. No request
+ * overtakes one of the same priority in a queue, unless it holds the lock already.
  *
- * <p>Left out: replicated locks and locks on gaps. Locks live in the leaseholder's memory and only
- * prevent retries. Isolation comes from the refreshes of the commit.
+ * <p>Left out: locks on gaps. Isolation comes from the timestamp cache and the refreshes of the
+ * commit; locks decide who waits.
  *
  * <p>Thread and time: no actors. The replica calls it, and passes the time in.
  *

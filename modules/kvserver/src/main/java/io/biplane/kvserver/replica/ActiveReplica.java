@@ -397,7 +397,7 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
     }
 
     private void proposeLease(Lease lease, Proposals.Waiter waiter) {
-        proposer.propose(WriteBatch.EMPTY, new Trigger.NewLease(lease), waiter);
+        proposer.propose(requests.effectOf(lease), new Trigger.NewLease(lease), waiter);
     }
 
     /** This replica as its membership changes see it. */
@@ -485,6 +485,8 @@ final class ActiveReplica implements RaftDriver.Listener, Requests.Host {
             proposer.onLease(lease.sequence());
             if (leasing.holds(lease)) { // a former life's may start at a time that was wrong
                 requests.leaseStarted(lease, isHandedOver);
+            } else {
+                requests.leaseLost();
             }
         }
         leaseMoves.look();

@@ -32,6 +32,9 @@ final class Closer implements ClosingRange {
     private final Leasing leasing;
     private final WriteTracker writes = new WriteTracker();
 
+    /** Lowers a target below the locks that followers do not know of. */
+    private UnaryOperator<Timestamp> belowLocks = UnaryOperator.identity();
+
     /** The highest timestamp that this process has closed as the leaseholder. */
     private Timestamp closedHere = Timestamp.ZERO;
 
@@ -48,6 +51,10 @@ final class Closer implements ClosingRange {
         this.context = context;
         this.group = group;
         this.leasing = leasing;
+    }
+
+    void stayBelow(UnaryOperator<Timestamp> locks) {
+        belowLocks = locks;
     }
 
     WriteTracker writes() {
@@ -195,7 +202,8 @@ final class Closer implements ClosingRange {
 
     private void closeUpTo(Timestamp target) {
         UnaryOperator<Timestamp> mark = at -> wantsMark || isMarked() ? at.synthetic() : at;
-        closedHere = closedHere.max(mark.apply(writes.closable(mark.apply(target))));
+        closedHere =
+                closedHere.max(mark.apply(belowLocks.apply(writes.closable(mark.apply(target)))));
         context.observer().closes(context.range(), closedHere);
     }
 

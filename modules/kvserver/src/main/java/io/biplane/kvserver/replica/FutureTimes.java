@@ -58,12 +58,17 @@ final class FutureTimes {
      * @return a time at or above everything that was served under earlier leases
      */
     Timestamp leaseStarted(Lease lease, boolean isHandedOver) {
-        boolean isInformed = isHandedOver || lease.sequence() == heldSequence + 1;
+        boolean isInformed = isInformed(lease, isHandedOver);
         heldSequence = lease.sequence();
         Timestamp served =
                 isInformed || !closer.isMarked() ? lease.start() : lease.start().max(horizon());
         onWrite(served);
         return served;
+    }
+
+    /** Whether this process knows what was served under the lease before one that begins. */
+    boolean isInformed(Lease lease, boolean isHandedOver) {
+        return isHandedOver || lease.sequence() == heldSequence + 1;
     }
 
     void onWrite(Timestamp at) {

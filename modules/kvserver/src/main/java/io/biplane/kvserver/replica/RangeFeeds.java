@@ -76,6 +76,7 @@ final class RangeFeeds {
 
     private final ReplicaContext context;
     private final Closer closer;
+    private final PinnedLocks pins;
 
     /** By the cursor of the last page. */
     private final TreeMap<TxnId, Stream> streams = new TreeMap<>();
@@ -83,7 +84,8 @@ final class RangeFeeds {
     /** Requests whose registrations were dropped. */
     private final List<Replica.Execute> orphans = new ArrayList<>();
 
-    RangeFeeds(ReplicaContext context, Closer closer) {
+    RangeFeeds(ReplicaContext context, Closer closer, PinnedLocks pins) {
+        this.pins = pins;
         this.context = context;
         this.closer = closer;
     }
@@ -152,11 +154,11 @@ final class RangeFeeds {
     }
 
     /**
-     * The closed timestamp, or less if an intent below it may still become a version. Such an
-     * intent is pushed, because its coordinator may be dead.
+     * The closed timestamp, or less if a pinned lock or an intent below it may still become a
+     * version. Such an intent is pushed, because its coordinator may be dead.
      */
     private Timestamp resolvable(Span span) {
-        Timestamp closed = closedUpToNow();
+        Timestamp closed = pins.resolvable(span, closedUpToNow());
         List<Intent> late = new Intents(context.engine(), context.range())
                 .in(span).stream()
                         .filter(intent -> !intent.at().isAfter(closed))

@@ -20,6 +20,7 @@ import io.biplane.kv.api.TxnId;
 import io.biplane.kv.change.KvMeasurement;
 import io.biplane.kv.clock.ClockDoor;
 import io.biplane.kv.clock.HybridClock;
+import io.biplane.kv.config.ClosedTimestampSettings;
 import io.biplane.kv.config.KvCostModel;
 import io.biplane.kv.route.FollowerReads;
 import io.biplane.kv.route.KvClient;
@@ -112,6 +113,7 @@ final class Requests {
     private final FutureTimes future;
     private final RangeFeeds feeds;
     private final Waits waits;
+    private final PinnedLocks pins;
     private final TxnSweeper sweeper;
     private final Host host;
     private final Later later;
@@ -140,8 +142,7 @@ final class Requests {
         this.splitter = splitter;
         this.closer = closer;
         this.future = new FutureTimes(context, closer);
-        this.feeds = new RangeFeeds(context, closer);
-        this.waits = new Waits(context, this::answer);
+
         this.sweeper = new TxnSweeper(context, leasing, host);
         this.context = context;
         this.group = group;
@@ -159,6 +160,10 @@ final class Requests {
                 this::commitRecordNanos,
                 garbage,
                 at -> untrusted(at).or(() -> tooEarly(at)));
+        this.waits = new Waits(context, evaluator, this::answer);
+        this.pins = new PinnedLocks(context, waits, latches, evaluator);
+        this.feeds = new RangeFeeds(context, closer, pins);
+        closer.stayBelow(pins::closable);
     }
 
     private OptionalLong gcTtlNanos() {
@@ -178,9 +183,28 @@ final class Requests {
 
     /** This node's lease begins. */
     void leaseStarted(Lease lease, boolean isHandedOver) {
+        boolean isInformed = future.isInformed(lease, isHandedOver);
         // Reads served while the lease was on its way, by the holder of the one before, count too.
-        evaluator.leaseStarted(future.leaseStarted(lease, isHandedOver).max(readSummary()));
-        waits.leaseStarted();
+        Timestamp served = future.leaseStarted(lease, isHandedOver).max(readSummary());
+        if (isInformed) {
+            pins.absorbReads();
+        } else {
+            pins.pushAbove(served);
+        }
+        evaluator.leaseStarted(served);
+        waits.leaseStarted(isHandedOver ? OptionalLong.of(lease.sequence()) : OptionalLong.empty());
+    }
+
+    /** Another node's lease begins, under which the locks that are known here may be released. */
+    void leaseLost() {
+        waits.takeAll()
+                .forEach(execute ->
+                        parked.add(new Parked(execute, context.nowNanos() + patienceNanos())));
+    }
+
+    /** What the command of a lease writes. */
+    WriteBatch effectOf(Lease next) {
+        return next.holder().equals(context.self()) ? WriteBatch.EMPTY : pins.handOver(next);
     }
 
     Timestamp readSummary() {
@@ -192,6 +216,7 @@ final class Requests {
     }
 
     void onSplit(RangeDescriptor right) {
+        pins.absorbReads();
         waits.onSplit(right);
     }
 
@@ -270,7 +295,10 @@ final class Requests {
                     instanceof KvRequest.Relocation move) {
                 relocate(move, request.execute());
             } else {
-                enter(request.execute());
+                waits.firstPinned(request.execute().batch())
+                        .ifPresentOrElse(
+                                key -> waits.add(request.execute(), key, List.of()),
+                                () -> enter(request.execute()));
             }
         } else if (leasing.isHandingOver()) {
             park(request);
@@ -288,7 +316,7 @@ final class Requests {
         return batch.hasBoundedStaleness()
                 && batch.locking().policy() == Locking.Wait.NOWAIT
                 && !closer.closed().isZero()
-                && batch.readAt().isAfter(closer.closed());
+                && batch.readAt().isAfter(evaluator.belowIntents(batch, closer.closed()));
     }
 
     /** A bounded-staleness read at the newest time that needs no lease, or else at its oldest. */
@@ -425,6 +453,10 @@ final class Requests {
         }
         reached(ReplicaStage.EVALUATE, execute);
         evaluator.closeUpTo(closer.closed());
+        evaluator.pushWritesAbove(ClosedTimestampSettings.writeFloor(
+                clock().peek(),
+                context.node().views().settings().value(ClosedTimestampSettings.TARGET_DURATION)));
+        pins.onEvaluate();
         if (needsLease && closer.isGlobal()) {
             // Writes land above the target, so that those in flight do not hold the closing back.
             evaluator.closeUpTo(closer.leadTarget());
@@ -499,7 +531,7 @@ final class Requests {
             BatchRequest batch, RangeDescriptor range, Timestamp now) {
         return tooEarly(batch.readAt())
                 .map(refusal -> new Evaluation(refusal, Optional.empty(), Timestamp.ZERO))
-                .orElseGet(() -> waits.evaluate(evaluator, batch, range, now));
+                .orElseGet(() -> waits.evaluate(batch, range, now));
     }
 
     private void recordUsage(RangeDescriptor range, BatchRequest batch, Evaluation evaluation) {
@@ -642,7 +674,9 @@ final class Requests {
             @Override
             public void onEffect(long index) {
                 TxnChanges.of(execute.batch(), context.range()).ifPresent(context.services()::emit);
-                if (Buggify.at(BuggifyPoint.REQUEST_OUTCOME_UNKNOWN)) {
+                // Without a fault, no client gets 40003.
+                if ((execute.batch().view().isRepeatable() || execute.batch().laysIntents())
+                        && Buggify.at(BuggifyPoint.REQUEST_OUTCOME_UNKNOWN)) {
                     onUnknown();
                     return;
                 }
@@ -709,6 +743,10 @@ final class Requests {
             }
         }
         waits.tick(nowNanos);
+        pins.storeIfDue(
+                leasing.holds() && leasing.maySatisfy() && !group.isInstalling(),
+                host,
+                this::release);
         resumeWaits();
         // The last first, so that none is granted what the others let go of.
         while (!waiting.isEmpty() && isBreakerTripped()) {
@@ -736,7 +774,7 @@ final class Requests {
 
     long deadlineNanos() {
         long deadline = feeds.isEmpty() ? Long.MAX_VALUE : feeds.deadlineNanos();
-        deadline = Math.min(deadline, waits.deadlineNanos());
+        deadline = Math.min(deadline, Math.min(waits.deadlineNanos(), pins.deadlineNanos()));
         for (Parked each : parked) {
             deadline = Math.min(deadline, each.untilNanos());
         }

@@ -20,7 +20,6 @@ import io.biplane.kvserver.evaluate.Evaluation;
 import io.biplane.kvserver.evaluate.Intent;
 import io.biplane.kvserver.evaluate.Intents;
 import io.biplane.kvserver.evaluate.LockingRead;
-import io.biplane.kvserver.evaluate.ReplicatedLocks;
 import io.biplane.kvserver.evaluate.UncommittedWrites;
 import io.biplane.kvserver.lock.Dependents;
 import io.biplane.kvserver.lock.HeldLock;
@@ -37,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -102,6 +102,7 @@ final class Waits {
 
     private final ReplicaContext context;
     private final BiConsumer<Replica.Execute, BatchReply> answer;
+    private final BatchEvaluator evaluator;
     private final Intents intents;
     private final Pushes pushes;
     private final Dependents dependents = new Dependents();
@@ -120,7 +121,11 @@ final class Waits {
     /** Whether the table has the replicated locks. */
     private boolean isLoaded;
 
-    Waits(ReplicaContext context, BiConsumer<Replica.Execute, BatchReply> answer) {
+    Waits(
+            ReplicaContext context,
+            BatchEvaluator evaluator,
+            BiConsumer<Replica.Execute, BatchReply> answer) {
+        this.evaluator = evaluator;
         this.context = context;
         this.answer = answer;
         this.intents = new Intents(context.engine(), context.range());
@@ -143,22 +148,29 @@ final class Waits {
     }
 
     private static LockTable.Claim claim(BatchRequest batch) {
-        boolean isReader = !batch.isLockingRead() && !batch.writes();
+        boolean isExclusive = batch.writes()
+                || (batch.isLockingRead() && batch.locking().strength() != Locking.Strength.SHARED);
+        boolean isReader = !isExclusive && !batch.isLockingRead() && !batch.onlySkipsLocked();
         return new LockTable.Claim(
                 batch.txn(),
                 batch.meta(),
-                !isReader && batch.locking().strength() != Locking.Strength.SHARED,
-                isReader);
+                isExclusive,
+                isReader,
+                batch.locking().parts());
     }
 
-    /** A lease begins, which may follow leases under which replicated locks were taken. */
-    void leaseStarted() {
-        isLoaded = false;
+    LockTable table() {
+        return table;
     }
 
-    private void loadReplicatedLocks() {
+    /**
+     * A lease begins, which may follow leases under which replicated locks were taken.
+     *
+     * @param handedOver its sequence, if its predecessor has handed it over
+     */
+    void leaseStarted(OptionalLong handedOver) {
         isLoaded = true;
-        for (HeldLock stored : new ReplicatedLocks(context.engine(), context.range()).all()) {
+        for (HeldLock stored : evaluator.replicatedLocks(handedOver)) {
             if (table.size() == 0) {
                 pushes.restartSweeps();
             }
@@ -166,48 +178,94 @@ final class Waits {
         }
     }
 
+    /** Gives the table the replicated locks, unless it has them. The lease must be valid. */
+    void load() {
+        if (!isLoaded) {
+            leaseStarted(OptionalLong.empty());
+        }
+    }
+
     /**
-     * The writes that a batch may not read past. It pushes the others through the timestamp cache.
-     * A read of the present gets a later time after each wait, so it passes the writes above its
+     * The locks that a batch may not read past. It pushes the others through the timestamp cache. A
+     * read of the present gets a later time after each wait, so it passes the writes above its
      * first time; otherwise a scan beside writers would never end.
      */
     private UncommittedWrites uncommitted(BatchRequest batch) {
-        int priority = batch.view().readPriority();
-        if (table.size() == 0 || batch.isHistorical() || priority == TxnView.NEVER_WAITS) {
+        if (table.size() == 0) {
             return UncommittedWrites.NONE;
         }
         Waiter known = waiters.get(batch.txn());
         Timestamp limit = known != null && batch.readAt().isZero() && !batch.writes()
                 ? known.firstAt
                 : Timestamp.MAX;
-        return (span, upTo) -> table.firstWrite(
-                span,
-                write -> !write.at().isAfter(upTo)
-                        && !write.at().isAfter(limit)
-                        && write.txn().priority() >= priority
-                        && !batch.meta().equals(Optional.of(write.txn())));
+        return new UncommittedWrites() {
+            @Override
+            public Optional<Key> first(Span span, Timestamp upTo) {
+                return table.firstWrite(span, lock -> stops(lock, batch, upTo.min(limit)));
+            }
+
+            @Override
+            public Optional<Key> firstWritten(Span span, Timestamp upTo) {
+                return table.firstWrite(
+                        span,
+                        lock -> lock.strength().isForWrite()
+                                && stops(lock, batch, upTo.min(limit)));
+            }
+
+            @Override
+            public Optional<Timestamp> pinnedAt(Key key) {
+                return batch.meta().flatMap(txn -> table.pin(txn.id(), key)).map(HeldLock::at);
+            }
+        };
+    }
+
+    /**
+     * Whether a read waits for a lock. Only a pinned write can take effect in the past. The holder
+     * of one part of a row passes the writers of the others.
+     */
+    private boolean stops(HeldLock lock, BatchRequest read, Timestamp upTo) {
+        boolean readsPast =
+                read.isHistorical() || read.requests().getFirst() instanceof KvRequest.Export;
+        return !lock.at().isAfter(upTo)
+                && lock.txn().priority() >= read.view().readPriority()
+                && (lock.isPinned() || !readsPast)
+                && (lock.strength() != Locking.Strength.YIELDING
+                        || read.isLockingRead()
+                        || read.view().readPriority() == TxnView.ALWAYS_WAITS)
+                && read.meta()
+                        .filter(own -> table.isExclusiveTo(own.id(), lock.key()))
+                        .isEmpty();
+    }
+
+    /** The key that an export has to wait for before it may take its place among the latches. */
+    Optional<Key> firstPinned(BatchRequest batch) {
+        if (!(batch.requests().getFirst() instanceof KvRequest.Export export)) {
+            return Optional.empty();
+        }
+        load();
+        return uncommitted(batch).first(export.span(), batch.readAt());
     }
 
     /** Evaluates a batch, unless a lock is in its way. */
-    Evaluation evaluate(
-            BatchEvaluator evaluator, BatchRequest batch, RangeDescriptor range, Timestamp now) {
-        // A historical read may be a follower's, and meets no lock.
-        if (!isLoaded && !batch.isHistorical()) {
-            loadReplicatedLocks();
-        }
+    Evaluation evaluate(BatchRequest batch, RangeDescriptor range, Timestamp now) {
+        load();
         if (batch.requests().get(0) instanceof KvRequest.OfLocks request) {
             // It reads no row and has no latch, so it does not count as a read at this time.
             BatchReply reply = new BatchReply.Ok(List.of(respond(request, range.span())), now);
             return new Evaluation(reply, Optional.empty(), Timestamp.ZERO);
         }
-        if (batch.isLockingRead()) {
-            return lock(evaluator, batch, now);
+        if (batch.isLockingRead() || batch.onlySkipsLocked()) {
+            return lock(batch, now);
         }
         Evaluation evaluation = evaluator.evaluate(batch, range, uncommitted(batch), now);
         if (table.size() > 0 && dependsOnHolders(evaluation)) {
             LockTable.Claim claim = claim(batch);
             for (Key key : batch.writtenKeys()) {
-                if (!table.admits(claim, key)) {
+                // The holder of a part writes the whole row, into which it has merged that part.
+                if (!table.admits(claim, key)
+                        && batch.meta()
+                                .filter(own -> table.isExclusiveTo(own.id(), key))
+                                .isEmpty()) {
                     return Evaluation.locked(key);
                 }
             }
@@ -237,7 +295,7 @@ final class Waits {
         };
     }
 
-    private Evaluation lock(BatchEvaluator evaluator, BatchRequest batch, Timestamp now) {
+    private Evaluation lock(BatchRequest batch, Timestamp now) {
         if (table.size() >= LOCKS_MAX) {
             BatchReply full = new BatchReply.Rejected("the lock table of " + context.range()
                     + " is full: it holds " + LOCKS_MAX + " locks. Lock fewer rows at a time");
@@ -256,8 +314,8 @@ final class Waits {
             @Override
             public void take(HeldLock lock) {
                 table.acquire(claim, lock.key(), context.nowNanos());
-                if (lock.strength() == Locking.Strength.WRITE) {
-                    table.markWritten(lock);
+                if (lock.strength().stopsReaders()) {
+                    table.markWritten(lock, context.nowNanos());
                 }
             }
         };

@@ -23,11 +23,9 @@ import java.util.TreeMap;
  * Enforces the foreign keys that one change can violate, after the statement has buffered its own
  * writes: first the cascades, level by level, then the checks.
  *
- * <p>Two rules keep a key true among concurrent transactions, at any isolation level. A writer of a
- * child row takes a shared lock on its parent, and the commit verifies that locked rows are
- * unchanged. A remover of a parent row has the commit verify the spans where it looked for
- * children. Whichever commits second fails, even if a lock was lost; the locks turn most failures
- * into waits.
+ * <p>A SERIALIZABLE writer of a child row, or remover of a parent row, refreshes its check like any
+ * read. A READ COMMITTED writer takes a shared lock on the parent, for which the remover waits. As
+ * in CockroachDB, nothing orders a READ COMMITTED remover with a writer that takes no lock.
  */
 @NullMarked
 final class ForeignKeyRun {

@@ -9,6 +9,7 @@ import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.RowLock;
 import io.biplane.sql.operator.ExecContext;
 import io.biplane.sql.plan.PhysicalPlan;
 import io.biplane.sql.scalar.EvalContext;
@@ -191,7 +192,7 @@ final class IndexWriter {
             return Promise.ready(buffer(transaction, new TreeMap<>()));
         }
         List<Key> keys = removals.isEmpty() ? wanted : List.copyOf(new TreeSet<>(wanted));
-        return transaction.get(keys).map(values -> {
+        return transaction.get(keys, RowLock.FOR_INSERT).map(values -> {
             TreeMap<Key, byte[]> stored = new TreeMap<>();
             for (int i = 0; i < keys.size(); i++) {
                 if (values.get(i).isPresent()) {

@@ -126,7 +126,9 @@ final class InsertRun {
                                 .stream())
                         .toList())
                 .toList();
-        return UniqueLookup.find(List.copyOf(lookups.values()), run.writes()::get)
+        return UniqueLookup.find(
+                        List.copyOf(lookups.values()),
+                        keys -> run.writes().get(keys, RowLock.FOR_INSERT))
                 .flatMap(existing -> {
                     uniqueness.searched(lookups.keySet(), existing.keySet());
                     TreeSet<Key> taken = new TreeSet<>(existing.keySet());
@@ -171,7 +173,7 @@ final class InsertRun {
                 keys,
                 some -> action == ConflictAction.OVERWRITE
                         ? run.writes().get(some, RowLock.FOR_UPDATE)
-                        : run.writes().get(some));
+                        : run.writes().get(some, RowLock.FOR_INSERT));
         return read.map(existing -> {
             if (values.isAnywhere()) {
                 uniqueness.searched(keys, existing.keySet());

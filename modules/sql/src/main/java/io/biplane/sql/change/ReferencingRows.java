@@ -125,7 +125,7 @@ final class ReferencingRows {
         while (!left.isEmpty() && batch.size() < SPANS_MAX) {
             batch.add(left.remove());
         }
-        return transaction.scan(batch, ROWS_MAX / batch.size()).then(pages -> {
+        return transaction.search(batch, ROWS_MAX / batch.size()).then(pages -> {
             for (ScanPage page : pages) {
                 page.rows().forEach(pair -> action.accept(index.row(pair.key(), pair.value())));
                 page.resume().ifPresent(left::add);

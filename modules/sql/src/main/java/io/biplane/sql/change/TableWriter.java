@@ -9,6 +9,7 @@ import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.RowLock;
 import io.biplane.sql.operator.ExecContext;
 import io.biplane.sql.plan.DerivedColumns;
 import io.biplane.sql.plan.PhysicalPlan;
@@ -161,7 +162,7 @@ final class TableWriter {
     private Promise<Unit> move() {
         List<Key> keys = new ArrayList<>(arriving.keySet());
         List<Object[]> rows = new ArrayList<>(arriving.values());
-        return transaction.get(keys).map(existing -> {
+        return transaction.get(keys, RowLock.FOR_INSERT).map(existing -> {
             for (int i = 0; i < keys.size(); i++) {
                 if (existing.get(i).isPresent() && !left.contains(keys.get(i))) {
                     throw ChangeExecutor.duplicate(table.primary(), rows.get(i)).toException();

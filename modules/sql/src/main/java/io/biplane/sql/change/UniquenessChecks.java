@@ -7,6 +7,7 @@ import io.biplane.base.key.Key;
 import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.exec.KvTransaction;
+import io.biplane.sql.exec.RowLock;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.operator.UniqueLookup;
 import io.biplane.sql.plan.DerivedColumns;
@@ -127,7 +128,9 @@ final class UniquenessChecks {
                         unread.stream()
                                 .gather(Gatherers.windowFixed(LockedRows.KEYS_MAX))
                                 .toList(),
-                        batch -> UniqueLookup.find(batch, transaction::get).then(this::checkNone))
+                        batch -> UniqueLookup.find(
+                                        batch, keys -> transaction.get(keys, RowLock.FOR_INSERT))
+                                .then(this::checkNone))
                 .then(_ -> transaction.holdAbsent(absent));
     }
 

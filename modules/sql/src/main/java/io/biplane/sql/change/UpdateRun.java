@@ -13,6 +13,7 @@ import io.biplane.sql.scalar.EvalContext;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -28,11 +29,13 @@ final class UpdateRun {
         List<Integer> named = ordinals(update.sets());
         List<Integer> ordinals = update.target().derived().changedBy(named);
         boolean mayMove = ordinals.stream().anyMatch(table::isKeyColumn);
-        return forEach(update, !mayMove && streams(update, ordinals), run, old -> {
+        run.writes().narrowTo(UpdatedFamilies.of(update));
+        Promise<Unit> done = forEach(update, !mayMove && streams(update, ordinals), run, old -> {
             Object[] row = assigned(table, old, update.sets(), run.context().eval());
             run.writer().update(old, row, named, mayMove);
             run.changed().add(old.length == row.length ? row : over(old, row));
         });
+        return done.then(_ -> run.writes().narrowTo(Optional.empty()));
     }
 
     static List<Integer> ordinals(List<PhysicalPlan.Set> sets) {

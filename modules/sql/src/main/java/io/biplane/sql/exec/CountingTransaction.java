@@ -77,6 +77,14 @@ public final class CountingTransaction implements KvTransaction {
     }
 
     @Override
+    public Promise<List<ScanPage>> search(List<Span> spans, int maxRows) {
+        spans.forEach(work::noteRead);
+        return counted(() -> inner.search(spans, maxRows))
+                .then(pages -> pages.forEach(this::count))
+                .recover(SqlError.class, this::stopWaiting);
+    }
+
+    @Override
     public Promise<BigDecimal> writeTime(Key key) {
         return counted(() -> inner.writeTime(key));
     }
@@ -111,6 +119,18 @@ public final class CountingTransaction implements KvTransaction {
         return cancellation
                 .orCancelled(inner.lockWrites())
                 .recover(SqlError.class, this::stopWaiting);
+    }
+
+    @Override
+    public Promise<Unit> lockLargeWrites() {
+        return cancellation
+                .orCancelled(inner.lockLargeWrites())
+                .recover(SqlError.class, this::stopWaiting);
+    }
+
+    @Override
+    public void narrowTo(Optional<RowPart> part) {
+        inner.narrowTo(part);
     }
 
     @Override

@@ -67,10 +67,16 @@ public interface KvTransaction {
         return Async.collect(spans, span -> scan(span, maxRows, false));
     }
 
+    /** The same for the check of a constraint, which waits for uncommitted writes at any level. */
+    default Promise<List<ScanPage>> search(List<Span> spans, int maxRows) {
+        return scan(spans, maxRows);
+    }
+
     /**
      * Keeps true that these spans, which the current snapshot has read, have no row that references
-     * one which this transaction has removed, even after {@link #newSnapshot}. Fails with 40001 if
-     * one has changed already, so that the statement can run again with its locks.
+     * one which this transaction has removed, even after {@link #newSnapshot}. Under READ COMMITTED
+     * that holds only against writers that lock the rows which they reference. Fails with 40001 if
+     * a span has changed already, so that the statement can run again with its locks.
      */
     default Promise<Unit> holdReads(List<Span> spans) {
         return Promise.done();
@@ -89,6 +95,20 @@ public interface KvTransaction {
     default Promise<Unit> lockWrites() {
         return Promise.done();
     }
+
+    /**
+     * The same for a statement outside a transaction, if it has written more than one batch of
+     * keys. Otherwise its commit waits for them.
+     */
+    default Promise<Unit> lockLargeWrites() {
+        return Promise.done();
+    }
+
+    /**
+     * Until the next call, exclusive gets of the part's rows lock only that part, and a put of such
+     * a row writes only that part. The caller must not depend on the rest of those rows.
+     */
+    default void narrowTo(Optional<RowPart> part) {}
 
     /** They hold from the next call on. Until then {@link TxnRules#INTERNAL} do. */
     default void setRules(TxnRules rules) {}

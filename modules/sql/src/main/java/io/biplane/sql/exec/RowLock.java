@@ -8,12 +8,17 @@ public record RowLock(Strength strength, Wait policy) {
     /** What {@code UPDATE} and {@code DELETE} take. */
     public static final RowLock FOR_UPDATE = new RowLock(Strength.EXCLUSIVE, Wait.BLOCK);
 
+    /** How a new row's key or unique value is looked for. */
+    public static final RowLock FOR_INSERT = new RowLock(Strength.CONFLICTING, Wait.BLOCK);
+
     /** Only shared locks are compatible with each other. */
     public enum Strength {
         SHARED,
         EXCLUSIVE,
         /** Shared, for the check of a foreign key. */
-        REFERENCED
+        REFERENCED,
+        /** No lock, but at any isolation level the read waits for the deletion of its row. */
+        CONFLICTING
     }
 
     /** What happens at a row that another transaction has locked. */

@@ -14,6 +14,7 @@ import java.util.List;
  * @param buffersWrites whether readers pass its writes until it commits
  * @param keepsTimestamp whether it commits at the time of its reads unless it is pushed, rather
  *     than in the present
+ * @param blocksReaders whether readers wait for the rows that it locks exclusively
  */
 @NullMarked
 public record TxnRules(
@@ -23,34 +24,40 @@ public record TxnRules(
         boolean locksReferenced,
         boolean replicatesLocks,
         boolean buffersWrites,
-        boolean keepsTimestamp) {
+        boolean keepsTimestamp,
+        boolean blocksReaders) {
     /** Of jobs and other transactions that no client has begun. */
     public static final TxnRules INTERNAL =
-            new TxnRules(false, false, true, true, false, true, false);
+            new TxnRules(false, false, true, true, false, true, false, false);
 
     /**
      * The rules of a statement with these locking clauses. If one may not wait, neither may the
      * scan that finds its rows. Such a statement's reads may go unvalidated, so it locks what it
-     * references.
+     * references. Readers wait for a SERIALIZABLE {@code FOR UPDATE}. Source:
+     * cockroachdb/cockroach#117627.
      */
     public TxnRules forStatement(List<RowLock> locks) {
-        return locks.stream().anyMatch(lock -> lock.policy() != RowLock.Wait.BLOCK && takes(lock))
-                ? new TxnRules(
-                        isReadCommitted,
-                        true,
-                        locksShared,
-                        true,
-                        replicatesLocks,
-                        buffersWrites,
-                        keepsTimestamp)
-                : this;
+        if (locks.isEmpty()) {
+            return this;
+        }
+        boolean mayNotWait = locks.stream()
+                .anyMatch(lock -> lock.policy() == RowLock.Wait.SKIP_LOCKED
+                        || (lock.policy() == RowLock.Wait.NOWAIT && takes(lock)));
+        return new TxnRules(
+                isReadCommitted,
+                passesWrites || mayNotWait,
+                locksShared,
+                locksReferenced || mayNotWait,
+                replicatesLocks,
+                buffersWrites,
+                keepsTimestamp,
+                !isReadCommitted
+                        && locks.stream()
+                                .anyMatch(lock -> lock.strength() == RowLock.Strength.EXCLUSIVE));
     }
 
-    /**
-     * The rules of a statement outside a transaction that writes to a table with partitions. A
-     * commit in the present would visit every region that it has read a second time.
-     */
-    public TxnRules acrossRegions() {
+    /** The rules of a statement outside a transaction that does not commit in the present. */
+    public TxnRules atReadTime() {
         return new TxnRules(
                 isReadCommitted,
                 passesWrites,
@@ -58,15 +65,17 @@ public record TxnRules(
                 locksReferenced,
                 replicatesLocks,
                 buffersWrites,
-                !isReadCommitted);
+                !isReadCommitted,
+                blocksReaders);
     }
 
-    /** Whether a read that asks for this lock takes it. Skipping rows needs their locks. */
+    /** Whether a read that asks for this lock takes it. */
     public boolean takes(RowLock lock) {
         return switch (lock.strength()) {
-            case SHARED -> locksShared || lock.policy() == RowLock.Wait.SKIP_LOCKED;
+            case SHARED -> locksShared;
             case EXCLUSIVE -> true;
             case REFERENCED -> locksReferenced;
+            case CONFLICTING -> false;
         };
     }
 }

@@ -24,6 +24,7 @@ import java.util.Optional;
 
 /** Parse trees of expressions to {@link Expr}. Remembers only the highest placeholder it met. */
 final class ExprBuilder {
+    private boolean hasSubquery;
     private final LiteralBuilder literals = new LiteralBuilder();
     private final TypeBuilder types = new TypeBuilder(literals);
     private final QueryBuilder queries = new QueryBuilder(this);
@@ -37,6 +38,15 @@ final class ExprBuilder {
     }
 
     /** Builds the queries within expressions, and whole ones. */
+    boolean hasSubquery() {
+        return hasSubquery;
+    }
+
+    private Statement.Select subquery(BiplaneSqlParser.SelectContext context) {
+        hasSubquery = true;
+        return queries.select(context);
+    }
+
     QueryBuilder queries() {
         return queries;
     }
@@ -125,7 +135,7 @@ final class ExprBuilder {
             BiplaneSqlParser.QuantifiedContext context,
             int position) {
         Expr.Quantity over = context.select() != null
-                ? new Expr.QueryQuantity(queries.select(context.select()))
+                ? new Expr.QueryQuantity(subquery(context.select()))
                 : new Expr.ArrayQuantity(expr(context.expr()));
         return new Expr.Quantified(operator, operand, context.ALL() != null, over, position);
     }
@@ -149,7 +159,7 @@ final class ExprBuilder {
                         isNegated ? BinaryOperator.NE : BinaryOperator.EQ,
                         operand,
                         isNegated,
-                        new Expr.QueryQuantity(queries.select(suffix.select())),
+                        new Expr.QueryQuantity(subquery(suffix.select())),
                         position);
             }
             return new Expr.InList(operand, exprs(suffix.expr()), isNegated, position);
@@ -346,7 +356,7 @@ final class ExprBuilder {
             return new Expr.Cast(text, type, position);
         }
         if (context.select() != null) {
-            Statement.Select query = queries.select(context.select());
+            Statement.Select query = subquery(context.select());
             if (context.EXISTS() != null) {
                 return new Expr.Exists(query, position);
             }

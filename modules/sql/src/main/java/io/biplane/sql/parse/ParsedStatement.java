@@ -14,10 +14,21 @@ import java.util.List;
  * @param fingerprint the text without what differs from one execution to the next: constants,
  *     layout, comments, the case of letters
  * @param shown its sources that are statements in brackets
+ * @param hasSubquery whether an expression has a query in it
  */
 public record ParsedStatement(
         Statement statement,
         int tokenCount,
         int placeholderCount,
         String fingerprint,
-        List<Query.Shown> shown) {}
+        List<Query.Shown> shown,
+        boolean hasSubquery) {
+    public ParsedStatement(
+            Statement statement,
+            int tokenCount,
+            int placeholderCount,
+            String fingerprint,
+            List<Query.Shown> shown) {
+        this(statement, tokenCount, placeholderCount, fingerprint, shown, false);
+    }
+}

@@ -50,7 +50,8 @@ public final class SqlParser {
                 return new ParsedStatement(reset, tokens.size() - 1, 0, fingerprint, List.of());
             }
         }
-        AstBuilder builder = new AstBuilder(new ExprBuilder());
+        ExprBuilder exprs = new ExprBuilder();
+        AstBuilder builder = new AstBuilder(exprs);
         Statement statement;
         try {
             UnsupportedStatements.check(tokens.getTokens());
@@ -67,7 +68,8 @@ public final class SqlParser {
                 tokens.size() - 1,
                 isOuter ? 0 : builder.placeholderCount(),
                 fingerprint,
-                builder.shown());
+                builder.shown(),
+                exprs.hasSubquery());
     }
 
     /** The {@linkplain ParsedStatement#fingerprint fingerprint} of a text, which need not parse. */

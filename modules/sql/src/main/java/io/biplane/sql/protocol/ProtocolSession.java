@@ -91,6 +91,7 @@ public final class ProtocolSession {
                         notices(),
                         session.style(),
                         session.reservedNames(),
-                        session.variable(SessionVariables.MULTIPLE_PORTALS).equals("on")));
+                        session.variable(SessionVariables.MULTIPLE_PORTALS).equals("on"),
+                        session.resultsBufferBytes()));
     }
 }

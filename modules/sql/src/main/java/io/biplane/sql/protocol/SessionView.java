@@ -20,6 +20,7 @@ import java.util.TreeMap;
  * @param style how values are written and read as text
  * @param reservedNames what {@link SessionCall.Reserve} has taken and nothing has given back
  * @param allowsActivePortals whether statements may run while a portal is suspended
+ * @param resultsBufferBytes how much of a batch's results is held back
  */
 public record SessionView(
         SessionState state,
@@ -27,7 +28,8 @@ public record SessionView(
         List<Notice> notices,
         TextStyle style,
         List<String> reservedNames,
-        boolean allowsActivePortals) {
+        boolean allowsActivePortals,
+        long resultsBufferBytes) {
     /**
      * A variable under the name that clients are told. Source: PostgreSQL 15 manual §55.2.7;
      * {@code crdb_version} is CockroachDB's.

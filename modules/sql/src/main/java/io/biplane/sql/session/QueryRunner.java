@@ -57,6 +57,12 @@ import java.util.function.Supplier;
  * Runs planned statements, within the session's transaction or, with retries, in one of their own.
  */
 final class QueryRunner {
+    /**
+     * After so many conflicts, a statement outside a transaction commits at the time of its reads.
+     * One that reads a busy table may never commit in the present. Our choice.
+     */
+    private static final int RETRIES_IN_PRESENT = 3;
+
     private final TenantSql server;
     private final KvConnection connection;
     private final FlowPort flows;
@@ -247,6 +253,14 @@ final class QueryRunner {
         if (!mayRetry(attempt, error)) {
             return Promise.failed(error);
         }
+        long limit = variables.number(SessionVariables.READ_COMMITTED_RETRIES);
+        if (transaction.isolation() == Isolation.READ_COMMITTED && attempt >= limit) {
+            return Promise.failed(SqlError.of(
+                    error.state(),
+                    "restart transaction: read committed retry limit exceeded; set by "
+                            + SessionVariables.READ_COMMITTED_RETRIES + "=" + limit + ": "
+                            + error.message().replaceFirst("^restart transaction: ", "")));
+        }
         return bounds.cancellation().orCancelled(start.retry()).flatMap(hasMoved -> {
             if (!hasMoved || transaction.state() == SessionState.CLOSED) {
                 return Promise.failed(error);
@@ -429,7 +443,7 @@ final class QueryRunner {
                 .then(lines -> nothing.rollback());
     }
 
-    /** Plans, runs and commits; after a conflict again, up to the session's number of retries. */
+    /** Plans, runs and commits; after a conflict again, until it is cancelled. */
     private Promise<StatementResult> attempt(Run run, Attempt attempt) {
         Promise<CompiledPlan> planned = plans.plan(run.request(), Optional.empty(), run.work());
         // A cached plan is the rule: without a callback what follows costs half.
@@ -450,7 +464,10 @@ final class QueryRunner {
         TxnRules rules = variables
                 .rules(view.settings().defaultIsolation(), true, false)
                 .forStatement(compiled.locks());
-        kv.setRules(plan.isWrite() && plan.hasPartitions() ? rules.acrossRegions() : rules);
+        // A commit in the present would visit every region that it has read a second time.
+        boolean keepsTime =
+                plan.isWrite() && (plan.hasPartitions() || attempt.number() > RETRIES_IN_PRESENT);
+        kv.setRules(keepsTime ? rules.atReadTime() : rules);
         kv.setPriority(variables.priority());
         kv.setLockTimeout(variables.lockTimeoutNanos());
         if (mayLock) {
@@ -465,6 +482,9 @@ final class QueryRunner {
             server.catalogStore().readBy(kv, plan.tables());
         }
         Promise<PlanExecutor.Outcome> running = execute(run, compiled, Optional.empty(), kv, true)
+                .flatMap(outcome -> plan.isWrite()
+                        ? kv.lockLargeWrites().map(_ -> outcome)
+                        : Promise.ready(outcome))
                 .recover(SqlError.class, error -> confirmed(error, plan, kv, run.work()));
         Promise<StatementResult> result =
                 running.flatMap(outcome -> commit(kv, compiled).map(committed -> {
@@ -524,7 +544,7 @@ final class QueryRunner {
 
     private boolean mayRetry(int attempt, SqlError error) {
         return error.isRetryable()
-                && attempt < variables.number(SessionVariables.AUTOMATIC_RETRIES)
+                && variables.mayRetry(attempt)
                 && transaction.state() != SessionState.CLOSED;
     }
 

@@ -26,7 +26,7 @@ import java.util.Optional;
 @NullMarked
 final class SavepointStatements {
     private static final String RESTART = "cockroach_restart";
-    /** Our choice: each holds a copy of the session's variables, about 4 kB. */
+    /** Our choice: each holds a copy of the tables that the transaction has read. */
     private static final int SAVEPOINTS_MAX = 10_000;
 
     /** @param kv empty where no single writes are undone: for a restart, and in the past */

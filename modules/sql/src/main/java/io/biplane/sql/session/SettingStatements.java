@@ -23,8 +23,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Runs SET, RESET and SHOW in all their forms, and lets a transaction's end decide on what it has
- * set. Source: PostgreSQL 15 manual, pages SET and SET TRANSACTION.
+ * Runs SET, RESET and SHOW in all their forms, and ends SET LOCAL with its transaction. Source:
+ * PostgreSQL 15 manual, pages SET and SET TRANSACTION.
  */
 final class SettingStatements {
     private final SessionVariables variables;
@@ -142,9 +142,9 @@ final class SettingStatements {
         }
     }
 
-    /** As {@code set_config} does: the rest of its statement may still fail, and undo it. */
+    /** As {@code set_config} does. */
     void setAmidStatement(Name variable, String value, boolean isLocal) {
-        set(variable, value, isLocal ? Scope.TRANSACTION : Scope.SESSION_IN_TRANSACTION);
+        set(variable, value, scope(isLocal));
     }
 
     private void set(Name variable, String value, Scope scope) {
@@ -200,24 +200,20 @@ final class SettingStatements {
         }
     }
 
-    private Scope scope(boolean isLocal) {
-        if (isLocal) {
-            return Scope.TRANSACTION;
-        }
-        return transaction.open().isPresent() ? Scope.SESSION_IN_TRANSACTION : Scope.SESSION;
+    private static Scope scope(boolean isLocal) {
+        return isLocal ? Scope.TRANSACTION : Scope.SESSION;
     }
 
     /** To be called behind each statement of the session. */
-    void statementEnded(StatementResult result) {
+    void statementEnded() {
         if (transaction.open().isPresent()) {
             variables.transactionIsReadOnly(transaction.open().get().isReadOnly());
             return;
         }
-        variables.transactionIsReadOnly(variables.isReadOnly());
         if (transaction.state() == SessionState.IDLE) {
-            variables.transactionEnded(
-                    result.isSuccess() && !result.commandTag().equals("ROLLBACK"));
+            variables.transactionEnded();
         }
+        variables.transactionIsReadOnly(variables.isReadOnly());
     }
 
     static StatementResult show(

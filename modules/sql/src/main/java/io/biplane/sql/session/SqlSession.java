@@ -65,6 +65,9 @@ public final class SqlSession {
     /** From this release on, {@code autocommit_before_ddl} is on by default. */
     private static final ClusterVersion AUTOCOMMITS_DDL = new ClusterVersion(25, 1);
 
+    /** From this release on, a READ COMMITTED statement may run again 100 times instead of 10. */
+    private static final ClusterVersion RETRIES_LONGER = new ClusterVersion(25, 3);
+
     private final TenantSql server;
     private final SessionVariables variables;
     private final SettingStatements settings;
@@ -89,6 +92,9 @@ public final class SqlSession {
     /** How often transactions of this batch have been run again. */
     private int batchRetries;
 
+    /** When its first statement began. */
+    private long batchStartMicros;
+
     /** What the client has said of the statements that follow. */
     private enum Batch {
         NONE,
@@ -111,6 +117,9 @@ public final class SqlSession {
         variables.release(view.release());
         if (server.environment().release().isAtLeast(ClusterVersion.BUFFERED_WRITES)) {
             variables.setDefault(new Name(SessionVariables.BUFFERED_WRITES, 0), "on");
+        }
+        if (server.environment().release().isAtLeast(RETRIES_LONGER)) {
+            variables.setDefault(new Name(SessionVariables.READ_COMMITTED_RETRIES, 0), "100");
         }
         if (server.environment().readerTime().isPresent()) {
             variables.forbidWrites();
@@ -306,18 +315,23 @@ public final class SqlSession {
     public void beginBatch(boolean isAtomic) {
         batch = isAtomic ? Batch.JOINED : Batch.APART;
         batchRetries = 0;
+        batchStartMicros = server.environment().nowMicros();
     }
 
     /**
      * Rolls back a batch's transaction that has met a conflict, so that the protocol can run its
-     * statements again. The tag is {@link #RESTARTED}, or empty if that is not allowed.
+     * statements again. The tag is {@link #RESTARTED}, or empty if that is not allowed. Fails once
+     * the attempts have outlasted {@code statement_timeout}.
      */
     public Promise<StatementResult> restartBatch() {
         WorkCounters work = new WorkCounters();
         return start(work, () -> {
-            if (!isRepeatable
-                    || batchRetries >= variables.number(SessionVariables.AUTOMATIC_RETRIES)) {
+            if (!isRepeatable || !variables.mayRetry(batchRetries)) {
                 return Promise.ready(StatementResult.done("", work));
+            }
+            long limitMicros = TimeUnit.MILLISECONDS.toMicros(variables.statementTimeoutMillis());
+            if (limitMicros > 0 && view.statementStartMicros() - batchStartMicros >= limitMicros) {
+                return Promise.failed(Cancellation.TIMED_OUT);
             }
             batchRetries++;
             batch = Batch.JOINED;
@@ -339,6 +353,11 @@ public final class SqlSession {
     /** All variables by name, as they are now. */
     public SortedMap<String, String> variables() {
         return variables.all();
+    }
+
+    /** How many bytes of a batch's results are held back, so that it can run again. */
+    public long resultsBufferBytes() {
+        return variables.resultsBufferBytes();
     }
 
     /** How values are written and read as text. */
@@ -479,7 +498,7 @@ public final class SqlSession {
                 .then(result -> {
                     isBusy = false;
                     bounds.end();
-                    settings.statementEnded(result);
+                    settings.statementEnded();
                     if (transaction.state() == SessionState.IDLE) {
                         view.cursors()
                                 .transactionEnded(result.isSuccess()
@@ -668,6 +687,11 @@ public final class SqlSession {
     }
 
     private Promise<StatementResult> endTransaction(Statement statement, WorkCounters work) {
+        if (transaction.state() == SessionState.IDLE
+                && !variables.isOn(SessionVariables.AUTOCOMMIT_BEFORE_DDL)) {
+            throw new SqlException(
+                    SqlState.NO_ACTIVE_TRANSACTION, "there is no transaction in progress");
+        }
         if (transaction.state() == SessionState.IDLE || transaction.isOfBatch()) {
             warnOfNoTransaction();
         }
@@ -772,7 +796,7 @@ public final class SqlSession {
                                 SqlState.SUCCESSFUL_COMPLETION,
                                 "auto-committing transaction before processing DDL due to autocommit_before_ddl setting")));
         return commit(work).map(committed -> {
-            settings.statementEnded(committed);
+            settings.statementEnded();
             view.cursors().transactionEnded(true);
             isRepeatable = false;
             return true;

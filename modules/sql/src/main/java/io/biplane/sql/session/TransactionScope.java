@@ -220,6 +220,7 @@ final class TransactionScope {
     void moveTo(PastReads.Past then) {
         open.ifPresent(unused -> {
             unused.kv().rollback();
+            then.kv().setPriority(priority);
             open = Optional.of(new Open(then.kv(), true, then.startMicros(), unused.isOfBatch()));
             past = Optional.of(then);
         });

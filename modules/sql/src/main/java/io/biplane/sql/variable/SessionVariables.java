@@ -3,6 +3,7 @@ package io.biplane.sql.variable;
 import io.biplane.sql.admin.TenantIdentity;
 import io.biplane.sql.ast.Isolation;
 import io.biplane.sql.ast.Query.Name;
+import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sql.error.Unsupported;
@@ -18,21 +19,26 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
  * The settings of one session: the map of current values. What every statement asks for is kept
- * beside it, as it is used. What a transaction sets is gone if it is rolled back, and what it sets
- * for itself alone ends with it.
+ * beside it, as it is used. Only what SET LOCAL has set ends with its transaction; a rollback does
+ * not undo SET. Source: CockroachDB "SET {session variable}", known limitations.
  */
 public final class SessionVariables {
     /**
-     * Times a statement of its own is tried again after a conflict before the client sees 40001.
+     * Times a statement or batch runs again after a conflict. The default is no limit in practice.
      */
     public static final String AUTOMATIC_RETRIES = "automatic_retries_max";
+
+    /** The limit for a statement in a READ COMMITTED transaction. */
+    public static final String READ_COMMITTED_RETRIES = "max_retries_for_read_committed";
+
+    /** How much of its results a batch holds back, so that it can run again. */
+    public static final String RESULTS_BUFFER = "results_buffer_size";
 
     /** Whether the transaction at the time reads only; sessions keep it. */
     public static final String TRANSACTION_READ_ONLY = "transaction_read_only";
@@ -82,14 +88,15 @@ public final class SessionVariables {
             boolean usesFollowerReads,
             long transactionTimeoutMillis,
             long workmemBytes,
+            long resultsBufferBytes,
             long statementTimeoutMillis,
             long lockTimeoutMillis,
             Isolation isolation,
             TxnPriority priority,
             TextSettings text) {}
 
-    /** All values as they will be if the transaction rolls back, and if it commits. */
-    private record Outcomes(TreeMap<String, String> before, TreeMap<String, String> after) {}
+    /** What a SET LOCAL has set, or a later SET of the same variable. */
+    private record Local(String key, String value) {}
 
     private static final SortedMap<String, Variable> KNOWN = known();
 
@@ -100,12 +107,15 @@ public final class SessionVariables {
     /** What the cluster's settings and the client have said when the session began. */
     private final TreeMap<String, String> defaults = new TreeMap<>();
 
-    private TreeMap<String, String> values = new TreeMap<>();
+    private final TreeMap<String, String> values = new TreeMap<>();
     private Used used;
     private boolean areWritesForbidden;
     private boolean isAutocommitChosen;
-    /** Present in a transaction that has set something. */
-    private Optional<Outcomes> outcomes = Optional.empty();
+    /** Of the open transaction, oldest first. */
+    private final List<Local> locals = new ArrayList<>();
+
+    /** The session's values of the variables in {@link #locals}. */
+    private final TreeMap<String, String> hidden = new TreeMap<>();
 
     public SessionVariables(TenantIdentity tenant, String user) {
         KNOWN.forEach((name, variable) -> values.put(name, variable.initialValue()));
@@ -124,7 +134,7 @@ public final class SessionVariables {
         List<String> table = List.of(
                 "allow_unsafe_internals|on|BOOLEAN",
                 "application_name||TEXT",
-                "automatic_retries_max|20|NUMBER",
+                "automatic_retries_max|999999999|NUMBER",
                 "autocommit_before_ddl|on|BOOLEAN",
                 "bytea_output|hex|WORD|hex,escape",
                 "check_function_bodies|on|BOOLEAN",
@@ -160,10 +170,12 @@ public final class SessionVariables {
                 "lock_timeout|0|DURATION",
                 "max_identifier_length|63|READ_ONLY",
                 "max_index_keys|32|READ_ONLY",
+                "max_retries_for_read_committed|10|NUMBER",
                 "multiple_active_portals_enabled|off|BOOLEAN",
                 "node_id||READ_ONLY",
                 "override_multi_region_zone_config|off|BOOLEAN",
                 "password_encryption|scram-sha-256|WORD|scram-sha-256",
+                "results_buffer_size|512 KiB|SIZE",
                 "role|none|ROLE",
                 "row_security|off|BOOLEAN",
                 "search_path|\"$user\", public|TEXT",
@@ -214,6 +226,7 @@ public final class SessionVariables {
                 usesFollowerReads,
                 number("transaction_timeout"),
                 Units.bytes(value("distsql_workmem")).orElseThrow(),
+                Units.bytes(value(RESULTS_BUFFER)).orElseThrow(),
                 number("statement_timeout"),
                 number("lock_timeout"),
                 Isolation.named(value("default_transaction_isolation")).orElseThrow(),
@@ -313,7 +326,7 @@ public final class SessionVariables {
      */
     public TxnRules rules(Isolation level, boolean isImplicit, boolean mayCommitInPast) {
         if (level == Isolation.READ_COMMITTED) {
-            return new TxnRules(true, true, true, true, !isImplicit, false, false);
+            return new TxnRules(true, true, true, true, !isImplicit, false, false, false);
         }
         boolean locksShared = isOn("enable_shared_locking_for_serializable");
         return new TxnRules(
@@ -323,7 +336,8 @@ public final class SessionVariables {
                 locksShared && isOn("enable_implicit_fk_locking_for_serializable"),
                 !isImplicit && isOn("enable_durable_locking_for_serializable"),
                 isImplicit || isOn(BUFFERED_WRITES),
-                !isImplicit && mayCommitInPast);
+                !isImplicit && mayCommitInPast,
+                false);
     }
 
     /** What variable {@code distsql} says. Source: CockroachDB, "SET (session setting)". */
@@ -375,13 +389,12 @@ public final class SessionVariables {
     /** Where a value holds: until the end of the session, or of the transaction it is set in. */
     public enum Scope {
         SESSION,
-        SESSION_IN_TRANSACTION,
         TRANSACTION
     }
 
     /** Sets what the session begins with, and what a reset goes back to. */
     public void setDefault(Name name, String value) {
-        set(name, value);
+        put(key(name), normalized(name, value), Scope.SESSION);
         defaults.put(key(name), value(name));
     }
 
@@ -395,7 +408,9 @@ public final class SessionVariables {
     public void resetAll(Scope scope) {
         for (String key : List.copyOf(values.keySet())) {
             Name name = new Name(key, 0);
-            if (variable(name).type() != VariableType.READ_ONLY && !key.equals(ROLE)) {
+            if (variable(name).type() != VariableType.READ_ONLY
+                    && !key.equals(ROLE)
+                    && !key.equals(RESULTS_BUFFER)) {
                 reset(name, scope);
             }
         }
@@ -431,40 +446,59 @@ public final class SessionVariables {
     }
 
     public void set(Name name, String value, Scope scope) {
+        if (key(name).equals(RESULTS_BUFFER)) {
+            throw SqlError.of(
+                            SqlState.CANT_CHANGE_RUNTIME_PARAM,
+                            "parameter \"" + RESULTS_BUFFER + "\" cannot be changed")
+                    .at(name.position())
+                    .hint("Give it in the connection string, as in ?" + RESULTS_BUFFER
+                            + "=1048576.")
+                    .toException();
+        }
         put(key(name), normalized(name, value), scope);
     }
 
     private void put(String key, String kept, Scope scope) {
-        if (scope != Scope.SESSION && outcomes.isEmpty()) {
-            outcomes = Optional.of(new Outcomes(new TreeMap<>(values), new TreeMap<>(values)));
-        }
-        if (scope == Scope.SESSION_IN_TRANSACTION) {
-            outcomes.orElseThrow().after().put(key, kept);
+        if (scope == Scope.TRANSACTION) {
+            hidden.putIfAbsent(key, value(key));
+            locals.add(new Local(key, kept));
+        } else if (hidden.replace(key, kept) != null) {
+            locals.replaceAll(local -> local.key().equals(key) ? new Local(key, kept) : local);
         }
         values.put(key, kept);
         isAutocommitChosen |= key.equals(AUTOCOMMIT_BEFORE_DDL);
         used = used(text());
     }
 
-    /** Returns an action that undoes whatever the open transaction sets from here on. */
+    /** Returns an action that undoes each SET LOCAL from here on. */
     public Runnable savepoint() {
-        TreeMap<String, String> saved = new TreeMap<>(values);
-        TreeMap<String, String> after =
-                new TreeMap<>(outcomes.map(Outcomes::after).orElse(values));
-        return () -> {
-            values = new TreeMap<>(saved);
-            outcomes = outcomes.map(set -> new Outcomes(set.before(), new TreeMap<>(after)));
-            used = used(text());
-        };
+        int count = locals.size();
+        return () -> keepLocals(count);
     }
 
-    /** The transaction is over: what it has set stays, or not. */
-    public void transactionEnded(boolean isCommitted) {
-        if (outcomes.isPresent()) {
-            values = isCommitted ? outcomes.get().after() : outcomes.get().before();
-            outcomes = Optional.empty();
+    /** Undoes each SET LOCAL. */
+    public void transactionEnded() {
+        keepLocals(0);
+        hidden.clear();
+    }
+
+    private void keepLocals(int count) {
+        if (locals.size() > count) {
+            locals.subList(count, locals.size()).clear();
+            values.putAll(hidden);
+            locals.forEach(local -> values.put(local.key(), local.value()));
             used = used(text());
         }
+    }
+
+    /** Whether a statement or batch that has run again so often may do so once more. */
+    public boolean mayRetry(int retries) {
+        return retries < number(AUTOMATIC_RETRIES);
+    }
+
+    /** The size of {@link #RESULTS_BUFFER}. */
+    public long resultsBufferBytes() {
+        return used.resultsBufferBytes();
     }
 
     /** Sets {@code crdb_version}, in which drivers look for a release such as {@code v25.2.0}. */

@@ -56,7 +56,6 @@ final class UnusedVariables {
             plpgsql_use_strict_into|off|BOOLEAN
             prefer_lookup_joins_for_fks|off|BOOLEAN
             reorder_joins_limit|8|NUMBER
-            results_buffer_size|512 KiB|SIZE
             synchronize_seqscans|on|BOOLEAN
             tcp_keepalives_count|0|NUMBER
             tcp_keepalives_idle|0|TEXT

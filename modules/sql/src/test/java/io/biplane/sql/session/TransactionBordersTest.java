@@ -129,9 +129,9 @@ class TransactionBordersTest {
     }
 
     @Test
-    void what_a_message_sets_stays_only_if_it_succeeds() {
-        runAsOneMessage("SET application_name = 'kept'; SELECT 1");
-        runAsOneMessage("SET application_name = 'undone'; SELECT 1 / 0");
+    void what_a_message_sets_stays_although_it_fails() {
+        runAsOneMessage(
+                "SET application_name = 'kept'; SET LOCAL application_name = 'undone'; SELECT 1 / 0");
         assertThat(session.variable("application_name")).isEqualTo("kept");
     }
 

@@ -78,17 +78,16 @@ public final class BulkKv {
 
     /** The first page of a span. No write can appear in it at or below the window's end later. */
     public Promise<Page> exportPage(Span span, Window window, int maxBytes) {
-        KvRequest export =
+        KvRequest.Export export =
                 new KvRequest.Export(span, window.after(), window.allRevisions(), maxBytes);
-        return send(() -> kv.send(List.of(export), window.upTo(), window.upTo()))
-                .map(response -> {
-                    KvResponse.Versions page = (KvResponse.Versions) response;
-                    return new Page(
-                            page.versions(),
-                            new Span(span.start(), page.resume().orElse(span.end())),
-                            page.resume().map(key -> new Span(key, span.end())),
-                            page.gcThreshold());
-                });
+        return send(() -> kv.export(export, window.upTo())).map(response -> {
+            KvResponse.Versions page = (KvResponse.Versions) response;
+            return new Page(
+                    page.versions(),
+                    new Span(span.start(), page.resume().orElse(span.end())),
+                    page.resume().map(key -> new Span(key, span.end())),
+                    page.gcThreshold());
+        });
     }
 
     /** Passes all pages of a span to {@code consumer} in order, and waits for it after each. */

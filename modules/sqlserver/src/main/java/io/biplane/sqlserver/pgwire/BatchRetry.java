@@ -24,8 +24,8 @@ import java.util.function.Consumer;
  */
 @NullMarked
 final class BatchRetry {
-    /** More rows than these cannot be held back: one takes at least 11 bytes. */
-    private static final int ROWS_MAX = 1_500;
+    /** What a row takes at least. */
+    private static final int ROW_BYTES_MIN = 11;
 
     /**
      * A statement that has succeeded.
@@ -54,7 +54,7 @@ final class BatchRetry {
         if (session.state() == SessionState.IDLE && call.running().isPresent()) {
             steps.clear();
             parsed.clear();
-            output.hold();
+            output.hold(session.resultsBufferBytes());
         }
         return attempt(call).flatMap(result -> retry(call, result));
     }
@@ -66,7 +66,8 @@ final class BatchRetry {
      * @return whether it is written
      */
     boolean hold(SessionCall call, StatementResult result, Consumer<StatementResult> write) {
-        if (session.state() == SessionState.IDLE || result.rows().size() > ROWS_MAX) {
+        if (session.state() == SessionState.IDLE
+                || result.rows().size() > session.resultsBufferBytes() / ROW_BYTES_MIN) {
             output.release();
         }
         if (!output.isHolding()) {
@@ -109,7 +110,10 @@ final class BatchRetry {
                                                                 .commandTag()
                                                                 .equals(SqlSession.RESTARTED)
                                                 ? replay.run().map(Async::again)
-                                                : Promise.ready(Async.end(last))))
+                                                : Promise.ready(Async.end(
+                                                        reply.result().isSuccess()
+                                                                ? last
+                                                                : reply.result()))))
                 .flatMap(replay::end);
     }
 

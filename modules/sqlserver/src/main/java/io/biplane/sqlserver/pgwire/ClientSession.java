@@ -45,6 +45,7 @@ final class ClientSession {
 
     private final BatchRetry retry;
     private boolean allowsActivePortals;
+    private long resultsBufferBytes;
 
     private SortedMap<String, String> reported = Collections.emptySortedMap();
     private SessionState state = SessionState.IDLE;
@@ -90,6 +91,10 @@ final class ClientSession {
         return own;
     }
 
+    long resultsBufferBytes() {
+        return resultsBufferBytes;
+    }
+
     BatchRetry retry() {
         return retry;
     }
@@ -110,7 +115,7 @@ final class ClientSession {
             return;
         }
         Predicate<Portal> isInTheWay =
-                portal -> portal.isSuspended() && !(allowsActivePortals && portal.isQuery());
+                portal -> portal.isSuspended() && !(allowsActivePortals && portal.isPausable());
         if (portals.values().stream().anyMatch(isInTheWay)
                 && !TRANSACTION_END.matcher(sql).lookingAt()) {
             portals.values().removeIf(isInTheWay);
@@ -118,7 +123,7 @@ final class ClientSession {
                             SqlState.FEATURE_NOT_SUPPORTED,
                             "unimplemented: multiple active portals is in preview, please set session variable multiple_active_portals_enabled to true to enable them")
                     .hint(
-                            "Read the open result to its end or close it first. Only a SELECT can stay open.")
+                            "Read the open result to its end or close it first. Only a SELECT without subqueries can stay open.")
                     .toException();
         }
     }
@@ -171,6 +176,7 @@ final class ClientSession {
         state = view.state();
         style = view.style();
         allowsActivePortals = view.allowsActivePortals();
+        resultsBufferBytes = view.resultsBufferBytes();
         for (Notice notice : view.notices()) {
             output().report(ServerStream.Severity.valueOf(notice.severity().name()), notice.what());
         }

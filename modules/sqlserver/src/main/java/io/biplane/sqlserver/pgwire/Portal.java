@@ -1,7 +1,9 @@
 package io.biplane.sqlserver.pgwire;
 
+import io.biplane.sql.ast.Statement;
 import io.biplane.sql.exec.WorkCounters;
 import io.biplane.sql.parse.CopyStatement;
+import io.biplane.sql.parse.ParsedStatement;
 import io.biplane.sql.session.PreparedStatements;
 import io.biplane.sql.session.Row;
 import io.biplane.sql.session.StatementResult;
@@ -88,9 +90,12 @@ final class Portal {
         return hasRun() && !isAtEnd();
     }
 
-    /** Whether what it has run is a SELECT. */
-    boolean isQuery() {
-        return result.orElseThrow().commandTag().startsWith("SELECT ");
+    /** Whether what it has run is a SELECT that changes nothing and has no subquery. */
+    boolean isPausable() {
+        ParsedStatement parsed = statement().parsed();
+        return result.orElseThrow().commandTag().startsWith("SELECT ")
+                && !(parsed.statement() instanceof Statement.WithChanges)
+                && !parsed.hasSubquery();
     }
 
     /** Whether all rows have been handed out. */

@@ -71,6 +71,8 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
             Setting.word(SettingNames.SERIAL, SettingScope.APPLICATION);
     private static final Setting<Long> INT_BYTES =
             Setting.integer("sql.defaults.default_int_size", SettingScope.APPLICATION);
+    private static final Setting<ByteSize> RESULTS_BUFFER =
+            Setting.bytes("sql.defaults.results_buffer.size", SettingScope.APPLICATION);
     private static final Setting<ByteSize> WORKMEM =
             Setting.bytes(SettingNames.WORKMEM, SettingScope.APPLICATION);
 
@@ -161,6 +163,9 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
                 .openSession(client.user().name(), new SessionPorts(kv, flows, plane, turns));
         this.protocol = new ProtocolSession(session);
         SettingsSnapshot settings = setup.server().settings();
+        session.setVariable(
+                SessionVariables.RESULTS_BUFFER,
+                Math.max(1, RESULTS_BUFFER.in(settings).count()) + "");
         session.setVariable("distsql", DISTSQL.in(settings));
         session.setVariable("serial_normalization", SERIAL.in(settings));
         session.setVariable("default_int_size", INT_BYTES.in(settings) == 4 ? "4" : "8");

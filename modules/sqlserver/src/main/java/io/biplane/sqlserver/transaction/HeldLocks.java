@@ -7,6 +7,7 @@ import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
+import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.api.Locking;
 import io.biplane.kv.api.TxnId;
 import io.biplane.kv.api.TxnMeta;
@@ -59,7 +60,7 @@ final class HeldLocks {
     private TxnPriority priority = TxnPriority.NORMAL;
     private TxnRules rules = TxnRules.INTERNAL;
 
-    /** Marks its reads in the timestamp cache; see {@link TxnView#reader}. */
+    /** Marks its reads in the timestamp cache; see {@link TxnView#reader}. It is its id too. */
     private Optional<TxnId> reader = Optional.empty();
 
     /** Nobody has read a key of {@link #written} above this time and before its lock. */
@@ -70,10 +71,10 @@ final class HeldLocks {
     private long writtenKeyBytes;
     private boolean isAborted;
 
-    /**
-     * Whether it checks a foreign key. Its priority must not let it read past the removal of the
-     * row, because a READ COMMITTED remover would not notice.
-     */
+    /** Whether a client has begun it. Only a client gets 40003 for a repeated commit. */
+    private boolean isOfClient;
+
+    /** Whether it checks a foreign key, so that its shared locks wait for uncommitted rows. */
     private boolean checksReferences;
 
     /** Whether the locks are released, or have passed to the commit or to another attempt. */
@@ -89,6 +90,7 @@ final class HeldLocks {
 
     void setRules(TxnRules next) {
         rules = next;
+        isOfClient = true;
         if (rules.keepsTimestamp()) {
             markReads();
         }
@@ -100,7 +102,8 @@ final class HeldLocks {
 
     /** From here on, its reads do not push its own writes. */
     void markReads() {
-        reader = reader.or(() -> Optional.of(port.setup().ids().nextTxn()));
+        reader = reader.or(() -> meta.map(TxnMeta::id))
+                .or(() -> Optional.of(port.setup().ids().nextTxn()));
     }
 
     boolean marksReads() {
@@ -123,10 +126,6 @@ final class HeldLocks {
         };
     }
 
-    private int readPriority() {
-        return checksReferences ? TxnMeta.LOW : rank();
-    }
-
     /** Whether a READ COMMITTED read waits for a row whose insertion is uncommitted. */
     boolean waitsForInserts(Optional<RowLock> lock) {
         return rules.isReadCommitted()
@@ -134,12 +133,22 @@ final class HeldLocks {
                         .isPresent();
     }
 
-    private BatchRequest withView(BatchRequest read, boolean waitsForInserts) {
-        boolean passes = rules.isReadCommitted()
-                ? !waitsForInserts
-                : rules.passesWrites() && read.requests().getFirst().returnsRows();
-        return read.withView(new TxnView(
-                reader, passes ? TxnView.NEVER_WAITS : readPriority(), Timestamp.ZERO, false));
+    /** @param isCheck whether it checks a constraint, and so waits for writes of any level */
+    private BatchRequest withView(BatchRequest read, boolean isCheck) {
+        int priority;
+        if (read.isHistorical()) {
+            priority = rank();
+        } else if (rules.isReadCommitted()) {
+            priority = isCheck ? TxnView.ALWAYS_WAITS : TxnView.NEVER_WAITS;
+        } else if (isCheck && rank() != TxnMeta.HIGH && !rules.passesWrites()) {
+            priority = TxnView.ALWAYS_WAITS;
+        } else {
+            priority = rules.passesWrites() && read.requests().getFirst().returnsRows()
+                    ? TxnView.NEVER_WAITS
+                    : rank();
+        }
+        return read.withView(
+                TxnView.reading(read.isHistorical() ? Optional.empty() : reader, priority));
     }
 
     void setTimeout(long nanos) {
@@ -178,7 +187,12 @@ final class HeldLocks {
      * deadlock.
      */
     Promise<BatchReply> send(BatchRequest plain) {
-        BatchRequest read = plain.isHistorical() ? plain : withView(plain, false);
+        return send(plain, false);
+    }
+
+    /** @param isCheck whether it checks a constraint, and so waits for writes of any level */
+    Promise<BatchReply> send(BatchRequest plain, boolean isCheck) {
+        BatchRequest read = withView(plain, isCheck);
         if (meta.isEmpty() || isOver) {
             return port.send(read);
         }
@@ -196,7 +210,7 @@ final class HeldLocks {
     private TxnMeta identity(KvRequest first) {
         if (meta.isEmpty()) {
             meta = Optional.of(new TxnMeta(
-                    port.setup().ids().nextTxn(),
+                    reader.orElseGet(port.setup().ids()::nextTxn),
                     first.span().start(),
                     rank(),
                     port.setup().clock().now()));
@@ -213,7 +227,9 @@ final class HeldLocks {
         checksReferences |= lock.strength() == RowLock.Strength.REFERENCED;
         Locking.Strength strength = switch (lock.strength()) {
             case SHARED, REFERENCED -> Locking.Strength.SHARED;
-            case EXCLUSIVE -> Locking.Strength.EXCLUSIVE;
+            case EXCLUSIVE ->
+                rules.blocksReaders() ? Locking.Strength.BLOCKING : Locking.Strength.EXCLUSIVE;
+            case CONFLICTING -> Locking.Strength.NONE;
         };
         return new Locking(
                 rules.takes(lock) ? strength : Locking.Strength.NONE,
@@ -223,18 +239,35 @@ final class HeldLocks {
                     case SKIP_LOCKED -> Locking.Wait.SKIP_LOCKED;
                 },
                 timeoutNanos,
-                rules.takes(lock) && rules.replicatesLocks());
+                rules.takes(lock) && rules.replicatesLocks(),
+                Locking.WHOLE);
     }
 
     /**
      * How it locks the keys of its writes. Under READ COMMITTED those locks are always replicated.
+     * A part is merged at the commit, so its lock is not pinned.
      */
-    Locking lockingWrites() {
+    Locking lockingWrites(long parts) {
+        Locking.Strength unbuffered = rules.isReadCommitted()
+                ? Locking.Strength.YIELDING
+                : parts == Locking.WHOLE ? Locking.Strength.PINNED : Locking.Strength.WRITE;
         return new Locking(
-                rules.buffersWrites() ? Locking.Strength.BUFFERED_WRITE : Locking.Strength.WRITE,
+                rules.buffersWrites() ? Locking.Strength.BUFFERED_WRITE : unbuffered,
                 Locking.Wait.BLOCK,
                 timeoutNanos,
-                rules.replicatesLocks() || rules.isReadCommitted());
+                rules.replicatesLocks() || rules.isReadCommitted(),
+                parts);
+    }
+
+    /** How a commit locks the rows into which it merges parts. */
+    Locking lockingMerges() {
+        return new Locking(Locking.Strength.EXCLUSIVE, Locking.Wait.BLOCK, timeoutNanos)
+                .of(PartialRows.MERGING);
+    }
+
+    /** Whether it has locked the whole row exclusively. */
+    boolean owns(Key key) {
+        return exclusive.contains(key) || written.contains(key);
     }
 
     /** Whether the write of a key has the lock that it needs. */
@@ -315,12 +348,15 @@ final class HeldLocks {
         return requests;
     }
 
-    /** Verifies the locks of a transaction that writes nothing; empty if it has none. */
-    Optional<Promise<BatchReply>> verify() {
-        return readAt.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        send(port.batch(refreshes(List.of()), Timestamp.ZERO, Timestamp.ZERO)));
+    /** Whether another transaction has aborted it, and so taken its locks. It asks the record. */
+    Promise<Boolean> wasPushed() {
+        return meta.isEmpty() || readAt.isEmpty()
+                ? Promise.ready(false)
+                : port.send(List.of(new KvRequest.Push(meta.get(), false)))
+                        .map(reply -> ((KvResponse.TxnState)
+                                        KvPort.responses(reply).getFirst())
+                                .record()
+                                .isFinal());
     }
 
     /**
@@ -337,7 +373,7 @@ final class HeldLocks {
         return meta.map(commit::withMeta)
                 .orElse(commit)
                 .withLocking(locking(Optional.empty()))
-                .withView(new TxnView(reader, readPriority(), at, isFixed));
+                .withView(new TxnView(reader, rank(), at, isFixed, !isOfClient));
     }
 
     /** Passes the locks to the next attempt; empty if there are none. */

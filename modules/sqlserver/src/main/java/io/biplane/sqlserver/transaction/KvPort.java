@@ -20,11 +20,14 @@ import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.api.Locking;
 import io.biplane.kv.api.ObservedTimestamp;
 import io.biplane.kv.api.TxnId;
+import io.biplane.kv.api.TxnView;
 import io.biplane.kv.clock.HybridClock;
 import io.biplane.kv.identity.ProcessIds;
 import io.biplane.kv.keys.KeyPrinter;
 import io.biplane.kv.route.FollowerReads;
 import io.biplane.kv.route.KvClient;
+import io.biplane.settings.registry.Setting;
+import io.biplane.settings.registry.SettingScope;
 import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
@@ -36,7 +39,9 @@ import io.biplane.sql.exec.LockInfo;
 import io.biplane.sql.exec.StalenessBound;
 import io.biplane.sql.exec.TxnOptions;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -50,6 +55,9 @@ import java.util.function.UnaryOperator;
 public final class KvPort implements KvConnection {
     /** How the message begins when a range has refused a batch because it is unavailable. */
     public static final String UNAVAILABLE = "replica unavailable: ";
+
+    private static final Setting<Duration> EXPORT_PATIENCE =
+            Setting.duration("bulkio.backup.read_with_priority_after", SettingScope.APPLICATION);
 
     private static final String GC_THRESHOLD = " must be after replica GC threshold ";
 
@@ -180,6 +188,22 @@ public final class KvPort implements KvConnection {
     public Promise<BatchReply> send(
             List<KvRequest> requests, Timestamp readAt, Timestamp uncertainTo) {
         return send(batch(requests, readAt, uncertainTo));
+    }
+
+    /**
+     * Exports at a time. The request waits for uncommitted writes below it, and after
+     * {@link #EXPORT_PATIENCE} pushes them instead. Source: CockroachDB "BACKUP", performance.
+     */
+    public Promise<BatchReply> export(KvRequest.Export export, Timestamp at) {
+        long patienceNanos =
+                Math.max(1, EXPORT_PATIENCE.in(setup.settings().get()).toNanos());
+        return send(batch(List.of(export), at, at)
+                        .withLocking(new Locking(
+                                Locking.Strength.NONE, Locking.Wait.BLOCK, patienceNanos)))
+                .flatMap(reply -> reply instanceof BatchReply.LockNotAvailable
+                        ? send(batch(List.of(export), at, at)
+                                .withView(TxnView.reading(Optional.empty(), TxnView.NEVER_WAITS)))
+                        : Promise.ready(reply));
     }
 
     BatchRequest batch(List<KvRequest> requests, Timestamp readAt, Timestamp uncertainTo) {

@@ -15,6 +15,7 @@ import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.api.Locking;
 import io.biplane.kv.api.ObservedTimestamp;
 import io.biplane.kv.api.TxnId;
+import io.biplane.kv.config.ClosedTimestampSettings;
 import io.biplane.sql.catalog.DescriptorCodec;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
@@ -24,6 +25,7 @@ import io.biplane.sql.exec.KvSavepoint;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.LeafState;
 import io.biplane.sql.exec.RowLock;
+import io.biplane.sql.exec.RowPart;
 import io.biplane.sql.exec.ScanPage;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.exec.TxnPriority;
@@ -42,6 +44,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
 /**
@@ -50,11 +55,15 @@ import java.util.stream.IntStream;
  * remember.
  */
 final class OptimisticTransaction implements KvTransaction {
+    /** The keys that a statement locks at a time. Source: CockroachDB's batches of mutations. */
+    private static final int WRITE_BATCH_KEYS = 10_000;
+
     private final KvPort port;
     private final TxnOptions options;
     private final HeldLocks locks;
     private final ObservedTimestamps observed = new ObservedTimestamps();
     private final WriteBuffer writes = new WriteBuffer();
+    private final PartialRows partial = new PartialRows();
     private final List<Span> readSpans = new ArrayList<>();
     private final TreeMap<Key, Long> guards = new TreeMap<>();
     private final Set<Key> atomicGuards = new TreeSet<>();
@@ -95,7 +104,13 @@ final class OptimisticTransaction implements KvTransaction {
     /** The latest time at which a key that it has locked for a write can be written at first. */
     private Timestamp lockedAt = Timestamp.ZERO;
 
+    /** It commits no earlier: its writes have been pushed so far. */
+    private Timestamp pushedTo = Timestamp.ZERO;
+
     private Stage stage = Unsent.OPEN;
+
+    /** @param isCheck whether it checks a constraint, and so waits for writes of any level */
+    private record Read(List<KvRequest> requests, Locking lock, boolean isCheck) {}
 
     /** How far it has come. */
     private sealed interface Stage {}
@@ -157,25 +172,70 @@ final class OptimisticTransaction implements KvTransaction {
         if (requests.isEmpty()) {
             return Promise.ready(merged(keys, List.of()));
         }
-        Promise<List<KvResponse>> read = read(requests, locks.locking(lock));
-        if (locks.waitsForInserts(lock)) {
+        Optional<RowPart> part = partial.toLock(keys)
+                .filter(_ -> lock.equals(Optional.of(RowLock.FOR_UPDATE)))
+                .filter(_ -> keys.stream().noneMatch(key -> writes.covers(key) || locks.owns(key)));
+        Locking locking = locks.locking(lock).of(part.map(RowPart::bits).orElse(Locking.WHOLE));
+        boolean checksConflicts = lock.equals(Optional.of(RowLock.FOR_INSERT));
+        Promise<List<KvResponse>> read = read(new Read(requests, locking, checksConflicts));
+        if (checksConflicts && locks.rules().isReadCommitted()) {
+            read = read.flatMap(
+                    responses -> verifyPresent(requests, responses).map(_ -> responses));
+        } else if (locks.waitsForInserts(lock)) {
             read = read.flatMap(responses -> verifyAbsent(requests, responses).map(_ -> responses));
         }
         return read.map(responses -> {
             List<Key> found = new ArrayList<>();
             for (int i = 0; i < requests.size(); i++) {
                 Span span = requests.get(i).span();
+                Optional<byte[]> value = valueOf(responses.get(i));
+                if (part.isPresent() && value.isPresent()) {
+                    partial.onRead(span.start(), part.get(), value.get());
+                    continue;
+                }
                 if (!skipsLocked(lock)) {
                     readSpans.add(span);
                 }
-                if (lock.isPresent()
-                        && ((KvResponse.Value) responses.get(i)).value().isPresent()) {
+                if (lock.isPresent() && value.isPresent()) {
                     found.add(span.start());
                 }
             }
             lock.ifPresent(how -> noteLocked(found, how));
             return merged(keys, responses);
         });
+    }
+
+    private static Optional<byte[]> valueOf(KvResponse response) {
+        return ((KvResponse.Value) response).value();
+    }
+
+    @Override
+    public void narrowTo(Optional<RowPart> part) {
+        partial.narrowTo(part);
+    }
+
+    /**
+     * The deletion that a read has waited for commits above its snapshot. The statement then runs
+     * again, and finds the key free.
+     */
+    private Promise<Unit> verifyPresent(List<KvRequest> gets, List<KvResponse> responses) {
+        List<KvRequest> found = IntStream.range(0, gets.size())
+                .filter(i -> valueOf(responses.get(i)).isPresent())
+                .mapToObj(gets::get)
+                .toList();
+        return found.isEmpty()
+                ? Promise.done()
+                : unlessAbandoned(
+                                locks.send(port.batch(found, Timestamp.ZERO, Timestamp.ZERO), true))
+                        .then(reply -> {
+                            if (responses(reply).stream()
+                                    .anyMatch(now -> valueOf(now).isEmpty())) {
+                                throw SqlError.restart(
+                                                "WriteTooOldError: a conflicting row was deleted")
+                                        .toException();
+                            }
+                        })
+                        .unit();
     }
 
     /**
@@ -185,10 +245,10 @@ final class OptimisticTransaction implements KvTransaction {
     private Promise<Unit> verifyAbsent(List<KvRequest> gets, List<KvResponse> responses) {
         return verify(
                 IntStream.range(0, gets.size())
-                        .filter(i ->
-                                ((KvResponse.Value) responses.get(i)).value().isEmpty())
+                        .filter(i -> valueOf(responses.get(i)).isEmpty())
                         .mapToObj(i -> new KvRequest.Refresh(gets.get(i).span(), snapshot.readAt()))
                         .toList(),
+                Timestamp.ZERO,
                 Timestamp.ZERO);
     }
 
@@ -198,7 +258,7 @@ final class OptimisticTransaction implements KvTransaction {
 
     /** A read that skips locked rows depends only on those that it returns. */
     private void noteLocked(List<Key> keys, RowLock lock) {
-        if (!locks.rules().takes(lock)) {
+        if (!locks.rules().takes(lock) && lock.policy() != RowLock.Wait.SKIP_LOCKED) {
             return;
         }
         for (Key key : keys) {
@@ -217,7 +277,7 @@ final class OptimisticTransaction implements KvTransaction {
             values.add(
                     writes.covers(key)
                             ? writes.value(key)
-                            : ((KvResponse.Value) responses.get(next++)).value());
+                            : writes.over(key, valueOf(responses.get(next++))));
         }
         return values;
     }
@@ -236,25 +296,36 @@ final class OptimisticTransaction implements KvTransaction {
             Span span, int maxRows, boolean reverse, Optional<RowLock> lock) {
         checkOpen();
         KvRequest request = new KvRequest.Scan(span, maxRows, reverse);
-        return read(List.of(request), locks.locking(lock))
+        return read(new Read(List.of(request), locks.locking(lock), false))
                 .map(responses ->
                         page(span, maxRows, reverse, lock, (KvResponse.Rows) responses.get(0)));
     }
 
     @Override
     public Promise<List<ScanPage>> scan(List<Span> spans, int maxRows) {
+        return scan(spans, maxRows, false);
+    }
+
+    @Override
+    public Promise<List<ScanPage>> search(List<Span> spans, int maxRows) {
+        return scan(spans, maxRows, true);
+    }
+
+    private Promise<List<ScanPage>> scan(List<Span> spans, int maxRows, boolean isCheck) {
         checkOpen();
         List<KvRequest> requests = spans.stream()
                 .<KvRequest>map(span -> new KvRequest.Scan(span, maxRows, false))
                 .toList();
-        return read(requests, locks.locking(Optional.empty())).map(responses -> {
-            List<ScanPage> pages = new ArrayList<>(spans.size());
-            for (int i = 0; i < spans.size(); i++) {
-                pages.add(page(spans.get(i), maxRows, false, Optional.empty(), (KvResponse.Rows)
-                        responses.get(i)));
-            }
-            return pages;
-        });
+        return read(new Read(requests, locks.locking(Optional.empty()), isCheck))
+                .map(responses -> {
+                    List<ScanPage> pages = new ArrayList<>(spans.size());
+                    for (int i = 0; i < spans.size(); i++) {
+                        pages.add(page(
+                                spans.get(i), maxRows, false, Optional.empty(), (KvResponse.Rows)
+                                        responses.get(i)));
+                    }
+                    return pages;
+                });
     }
 
     private ScanPage page(
@@ -272,22 +343,52 @@ final class OptimisticTransaction implements KvTransaction {
     @Override
     public Promise<Unit> lockWrites() {
         checkOpen();
-        List<Key> keys = locks.toLock(writes.takeFresh());
-        if (keys.isEmpty()) {
-            return Promise.done();
-        }
-        List<KvRequest> requests =
-                keys.stream().<KvRequest>map(KvRequest.Get::new).toList();
-        return read(requests, locks.lockingWrites())
-                .then(_ -> locks.addWritten(keys))
-                .unit();
+        boolean hasWritten = writes.hasWritten();
+        return Async.each(
+                        writes.takeFresh().stream()
+                                .gather(Gatherers.windowFixed(WRITE_BATCH_KEYS))
+                                .toList(),
+                        this::lockWrites)
+                .then(_ -> {
+                    // The leaseholder does the same, but does not see a key that is written again.
+                    if (hasWritten) {
+                        pushedTo = ClosedTimestampSettings.writeFloor(
+                                        port.setup().clock().peek(),
+                                        ClosedTimestampSettings.TARGET_DURATION.in(
+                                                port.setup().settings().get()))
+                                .max(pushedTo);
+                    }
+                });
+    }
+
+    @Override
+    public Promise<Unit> lockLargeWrites() {
+        return writes.keys() > WRITE_BATCH_KEYS ? lockWrites() : Promise.done();
+    }
+
+    private Promise<Unit> lockWrites(List<Key> batch) {
+        Map<Long, List<Key>> byParts = locks.toLock(batch).stream()
+                .sorted()
+                .collect(Collectors.groupingBy(writes::parts, TreeMap::new, Collectors.toList()));
+        return Async.each(List.copyOf(byParts.entrySet()), group -> {
+            boolean isWhole = group.getKey() == 0;
+            return read(new Read(
+                            gets(group.getValue()),
+                            locks.lockingWrites(isWhole ? Locking.WHOLE : group.getKey()),
+                            false))
+                    .then(_ -> locks.addWritten(isWhole ? group.getValue() : List.of()));
+        });
+    }
+
+    private static List<KvRequest> gets(List<Key> keys) {
+        return keys.stream().<KvRequest>map(KvRequest.Get::new).toList();
     }
 
     /**
-     * A READ COMMITTED commit must not fail on these spans. So the removed rows are locked first:
-     * whoever references one later waits for that lock, or fails to refresh its read of the row.
-     * What remains is to look for earlier references, and to push those that are uncommitted. The
-     * commit marks the spans, which pushes those who then still see the row in their snapshot.
+     * A READ COMMITTED commit must not fail on these spans. So the removed rows are locked first,
+     * and then the spans are searched for newer versions. That pushes nobody: a writer that takes
+     * no lock on the removed row, and still sees it in its snapshot, leaves an orphan. Source:
+     * cockroachdb/cockroach#151663.
      */
     @Override
     public Promise<Unit> holdReads(List<Span> spans) {
@@ -302,16 +403,17 @@ final class OptimisticTransaction implements KvTransaction {
                     held.stream()
                             .filter(read -> !locks.marksReads() || !writes.hasWriteIn(read.span()))
                             .toList(),
+                    Timestamp.ZERO,
                     Timestamp.ZERO);
         }
         return lockWrites().flatMap(_ -> {
-            heldReads.addAll(
-                    writes.allMatch(locks::coversWrite)
-                            ? spans.stream().map(KvRequest.Refresh::mark).toList()
-                            : held);
-            return locks.precede(held.getFirst().since()) && !port.isAhead(lockedAt)
+            if (!writes.allMatch(locks::coversWrite)) {
+                heldReads.addAll(held);
+            }
+            Timestamp searchedAt = held.getFirst().since();
+            return locks.precede(searchedAt) && !port.isAhead(lockedAt)
                     ? Promise.done()
-                    : verify(held, port.setup().clock().now().max(lockedAt));
+                    : verify(held, searchedAt, port.setup().clock().now().max(lockedAt));
         });
     }
 
@@ -339,11 +441,14 @@ final class OptimisticTransaction implements KvTransaction {
         atomicGuards.add(key);
     }
 
-    /** @param at zero for the leaseholder's present */
-    private Promise<Unit> verify(List<KvRequest.Refresh> reads, Timestamp at) {
+    /**
+     * @param at zero for the leaseholder's present. Later writes are pushed above it
+     * @param upTo versions up to here count too
+     */
+    private Promise<Unit> verify(List<KvRequest.Refresh> reads, Timestamp at, Timestamp upTo) {
         return reads.isEmpty()
                 ? Promise.done()
-                : unlessAbandoned(locks.send(port.batch(List.copyOf(reads), at, at)))
+                : unlessAbandoned(locks.send(port.batch(List.copyOf(reads), at, upTo)))
                         .map(this::responses)
                         .unit();
     }
@@ -354,10 +459,10 @@ final class OptimisticTransaction implements KvTransaction {
      * what is in doubt. Reads that follow see the same instant, until one meets something newer
      * that may have been there before them.
      */
-    private Promise<List<KvResponse>> read(List<KvRequest> requests, Locking lock) {
+    private Promise<List<KvResponse>> read(Read wanted) {
         hasUnmarkedReads |= !locks.marksReads();
         if (choosing.isPresent()) {
-            return choosing.get().flatMap(chosen -> read(requests, lock));
+            return choosing.get().flatMap(chosen -> read(wanted));
         }
         if (port.isAhead(readUpTo)) {
             snapshot = snapshotOrNow();
@@ -365,28 +470,32 @@ final class OptimisticTransaction implements KvTransaction {
         if (snapshot.isChosen()) {
             Snapshot sent = snapshot;
             List<ObservedTimestamp> carried = observed.toSend();
-            return send(requests, lock, sent)
-                    .flatMap(reply -> lock.strength() == Locking.Strength.NONE
+            return send(wanted, sent)
+                    .flatMap(reply -> wanted.lock().strength() == Locking.Strength.NONE
                                     && reply instanceof BatchReply.Uncertain uncertain
                                     && observed.onUncertain(uncertain, carried)
-                            ? read(requests, lock)
-                            : onRead(requests, lock, sent, reply));
+                            ? read(wanted)
+                            : onRead(wanted, sent, reply));
         }
         Timestamp doubtEnd = doubtEnd();
-        Promise<List<KvResponse>> read = send(requests, lock, Snapshot.NOT_CHOSEN)
-                .map(reply -> onFirstRead(reply, doubtEnd));
+        Promise<List<KvResponse>> read =
+                send(wanted, Snapshot.NOT_CHOSEN).map(reply -> onFirstRead(reply, doubtEnd));
         choosing = Optional.of(read);
         // A cancelled wait has no reply.
         read.onComplete(outcome -> choosing = choosing.filter(other -> other != read));
         return read;
     }
 
-    private Promise<BatchReply> send(List<KvRequest> requests, Locking lock, Snapshot at) {
+    private Promise<BatchReply> send(Read wanted, Snapshot at) {
+        List<KvRequest> requests = wanted.requests();
+        Locking lock = wanted.lock();
         Promise<BatchReply> reply = lock.strength() != Locking.Strength.NONE
                 ? locks.read(requests, lock, at.readAt(), at.uncertainTo())
-                : locks.send(port.batch(requests, at.readAt(), at.uncertainTo())
-                        .withLocking(lock)
-                        .withObserved(at.isChosen() ? observed.toSend() : List.of()));
+                : locks.send(
+                        port.batch(requests, at.readAt(), at.uncertainTo())
+                                .withLocking(lock)
+                                .withObserved(at.isChosen() ? observed.toSend() : List.of()),
+                        wanted.isCheck());
         List<ObservedTimestamp> readings = new ArrayList<>(1);
         if (!reply.isComplete()) {
             port.observeLast(readings::add);
@@ -410,24 +519,24 @@ final class OptimisticTransaction implements KvTransaction {
 
     private void abandonReads() {
         generation++;
+        partial.narrowTo(Optional.empty());
         choosing = Optional.empty();
         locks.cancelWaits();
     }
 
-    private Promise<List<KvResponse>> onRead(
-            List<KvRequest> requests, Locking lock, Snapshot sent, BatchReply reply) {
+    private Promise<List<KvResponse>> onRead(Read wanted, Snapshot sent, BatchReply reply) {
         if (stage == Unsent.OPEN && (choosing.isPresent() || !sent.equals(snapshot))) {
-            return read(requests, lock); // the refresh of another read has not covered this one
+            return read(wanted); // the refresh of another read has not covered this one
         }
         if (stage == Unsent.OPEN
                 && fixed.isEmpty()
                 && reply instanceof BatchReply.Uncertain uncertain) {
-            return refresh(uncertain.at(), reply).flatMap(moved -> read(requests, lock));
+            return refresh(uncertain.at(), reply).flatMap(moved -> read(wanted));
         }
         if (stage == Unsent.OPEN
                 && fixed.isEmpty()
                 && reply instanceof BatchReply.WriteTooOld newer) {
-            return refresh(newer.at(), reply).flatMap(moved -> read(requests, lock));
+            return refresh(newer.at(), reply).flatMap(moved -> read(wanted));
         }
         return Promise.ready(responses(reply));
     }
@@ -643,7 +752,9 @@ final class OptimisticTransaction implements KvTransaction {
     @Override
     public void put(Key key, byte[] value) {
         checkOpen();
-        writes.put(key, value);
+        partial.toWrite(key)
+                .ifPresentOrElse(
+                        part -> writes.put(key, value, part), () -> writes.put(key, value));
     }
 
     @Override
@@ -760,7 +871,13 @@ final class OptimisticTransaction implements KvTransaction {
             if (failed.isPresent()) {
                 return Promise.ready(new CommitResult.GuardFailed(failed.get()));
             }
-            return writes.isEmpty() ? commitReads() : commitWrites(lease.expiration(), false);
+            return writes.isEmpty()
+                    ? commitReads()
+                    : mergeParts()
+                            .flatMap(isMerged -> isMerged
+                                    ? commitWrites(lease.expiration(), false)
+                                    : Promise.ready(new CommitResult.Conflict(
+                                            KvPort.retryError("RETRY_SERIALIZABLE"))));
         });
         port.onCommit(result);
         result.onComplete(outcome -> {
@@ -819,17 +936,43 @@ final class OptimisticTransaction implements KvTransaction {
 
     /**
      * Reads of one instant are serializable as of that instant. A client that has held locks across
-     * statements also learns whether they have kept their rows from changing.
+     * statements also learns whether it was aborted.
      */
     private Promise<CommitResult> commitReads() {
-        CommitResult committed = new CommitResult.Committed(Timestamp.ZERO);
-        Optional<Promise<BatchReply>> verified =
-                options.isImplicit() ? Optional.empty() : locks.verify();
-        return verified.isEmpty()
-                ? Promise.ready(committed)
-                : verified.get()
-                        .map(reply ->
-                                reply instanceof BatchReply.Ok ? committed : onCommitted(reply));
+        return (options.isImplicit() ? Promise.ready(false) : locks.wasPushed())
+                .map(isAborted -> isAborted
+                        ? onCommitted(BatchReply.TxnAborted.RECORD_FOUND)
+                        : new CommitResult.Committed(Timestamp.ZERO));
+    }
+
+    /**
+     * Reads the rows of which it has locked parts, in the present if another part has changed.
+     *
+     * @return false if one of its own parts has changed
+     */
+    private Promise<Boolean> mergeParts() {
+        List<Key> keys = partial.keys();
+        if (keys.isEmpty()) {
+            return Promise.ready(true);
+        }
+        Function<Timestamp, Promise<BatchReply>> read =
+                at -> locks.read(gets(keys), locks.lockingMerges(), at, at);
+        return read.apply(snapshot.readAt())
+                .flatMap(reply -> reply instanceof BatchReply.WriteTooOld
+                        ? read.apply(Timestamp.ZERO)
+                        : Promise.ready(reply))
+                .map(reply -> {
+                    List<KvResponse> rows = responses(reply);
+                    Timestamp at = ((BatchReply.Ok) reply).at();
+                    Map<Key, Optional<byte[]>> stored = new TreeMap<>();
+                    for (int i = 0; i < keys.size(); i++) {
+                        stored.put(keys.get(i), valueOf(rows.get(i)));
+                        heldReads.add(new KvRequest.Refresh(Span.of(keys.get(i)), at));
+                    }
+                    pushedTo = pushedTo.max(at);
+                    locks.addWritten(keys);
+                    return partial.merge(stored, writes);
+                });
     }
 
     private Promise<CommitResult> commitWrites(Timestamp deadline, boolean mustLock) {
@@ -840,6 +983,10 @@ final class OptimisticTransaction implements KvTransaction {
         }
         if (stage == Unsent.GIVEN_UP) {
             return Promise.ready(new CommitResult.Conflict("the commit was given up"));
+        }
+        if (fixed.filter(pushedTo::isAfter).isPresent()) {
+            return Promise.ready(
+                    new CommitResult.Conflict(KvPort.retryError("RETRY_SERIALIZABLE")));
         }
         List<KvRequest> requests = refreshes();
         readBeforeWrite.forEach((key, at) -> requests.add(new KvRequest.Refresh(Span.of(key), at)));
@@ -866,13 +1013,15 @@ final class OptimisticTransaction implements KvTransaction {
     }
 
     /**
-     * The time of its reads, or zero for the present. What was written without a lock, such as a
-     * descriptor, takes effect in the present; a statement of its own never locks its writes.
+     * The time of its reads or of its last push, or zero for the present. What was written without
+     * a lock, such as a descriptor, takes effect in the present; a statement of its own never locks
+     * its writes.
      */
     private Timestamp commitTime() {
         return fixed.orElseGet(() -> locks.rules().keepsTimestamp()
                         && (options.isImplicit() || writes.allMatch(locks::coversWrite))
-                ? snapshot.readAt()
+                        && snapshot.isChosen()
+                ? snapshot.readAt().max(pushedTo)
                 : Timestamp.ZERO);
     }
 

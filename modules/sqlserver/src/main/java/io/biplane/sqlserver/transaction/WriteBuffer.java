@@ -6,6 +6,7 @@ import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.RowPart;
 import io.biplane.sql.exec.ScanPage;
 
 import java.util.ArrayList;
@@ -20,8 +21,28 @@ import java.util.function.Predicate;
  * transaction.
  */
 final class WriteBuffer {
-    /** What is to become of one key. */
-    private record Write(Optional<byte[]> value, boolean mustBeAbsent) {}
+    /**
+     * What is to become of one key.
+     *
+     * @param parts if there are any, only they count of the value
+     */
+    private record Write(Optional<byte[]> value, boolean mustBeAbsent, List<RowPart> parts) {
+        Write(Optional<byte[]> value, boolean mustBeAbsent) {
+            this(value, mustBeAbsent, List.of());
+        }
+
+        boolean isWhole() {
+            return parts.isEmpty();
+        }
+
+        Optional<byte[]> over(Key key, Optional<byte[]> stored) {
+            Optional<byte[]> row = isWhole() ? value : stored;
+            for (RowPart part : parts) {
+                row = row.map(onto -> part.copy(key, value.orElseThrow(), onto));
+            }
+            return row;
+        }
+    }
 
     /** What a write has replaced; empty if the key was not in the buffer. */
     private record Undo(Key key, Optional<Write> before) {}
@@ -48,6 +69,9 @@ final class WriteBuffer {
     /** The keys written since the last {@link #mark} or {@link #takeFresh}. */
     private final List<Key> fresh = new ArrayList<>();
 
+    /** Whether a key was written, even again, since the last {@link #mark}. */
+    private boolean hasWritten;
+
     private int markCount;
     /** Of the writes, and of the replaced ones that {@link #undo} keeps. */
     private long heldBytes;
@@ -55,6 +79,7 @@ final class WriteBuffer {
     /** From here until {@link #release}, writes can be undone. */
     Mark mark() {
         markCount++;
+        hasWritten = false;
         fresh.clear();
         return new Mark(undo.size(), insertClash);
     }
@@ -93,7 +118,8 @@ final class WriteBuffer {
         }
         Write before = writes.put(key, write);
         heldBytes += bytes(key, write);
-        if (before == null) {
+        hasWritten = true;
+        if (before == null || !before.isWhole()) {
             fresh.add(key);
         }
         if (markCount > 0) {
@@ -110,18 +136,37 @@ final class WriteBuffer {
     }
 
     /**
-     * The keys that have entered the buffer since the last call or mark and are still there, in
-     * order.
+     * The keys that have entered the buffer since the last call or mark and are still there, in the
+     * order of their writes.
      */
     List<Key> takeFresh() {
-        List<Key> keys =
-                fresh.stream().filter(writes::containsKey).distinct().sorted().toList();
+        List<Key> keys = fresh.stream().filter(writes::containsKey).distinct().toList();
         fresh.clear();
         return keys;
     }
 
+    boolean hasWritten() {
+        return hasWritten;
+    }
+
+    /** Whether all keys pass that are written as a whole. */
     boolean allMatch(Predicate<Key> test) {
-        return writes.keySet().stream().allMatch(test);
+        return writes.entrySet().stream()
+                .allMatch(write -> !write.getValue().isWhole() || test.test(write.getKey()));
+    }
+
+    /** The bits of the parts that are written of a key; 0 if it is written as a whole, or not. */
+    long parts(Key key) {
+        Write write = writes.get(key);
+        return write == null
+                ? 0
+                : write.parts().stream().mapToLong(RowPart::bits).reduce(0, (a, b) -> a | b);
+    }
+
+    /** A key as this transaction sees it, given what storage has. */
+    Optional<byte[]> over(Key key, Optional<byte[]> stored) {
+        Write write = writes.get(key);
+        return write == null ? stored : write.over(key, stored);
     }
 
     boolean isEmpty() {
@@ -142,7 +187,8 @@ final class WriteBuffer {
 
     /** Whether a read of the key is answered from here. */
     boolean covers(Key key) {
-        return writes.containsKey(key);
+        Write write = writes.get(key);
+        return write != null && write.isWhole();
     }
 
     boolean hasWriteIn(Span span) {
@@ -166,6 +212,16 @@ final class WriteBuffer {
         Write before = writes.get(key);
         boolean mustBeAbsent = before != null && before.mustBeAbsent();
         set(key, new Write(Optional.of(value), mustBeAbsent));
+    }
+
+    /** Writes one part of a row that is not written as a whole. */
+    void put(Key key, byte[] value, RowPart part) {
+        List<RowPart> parts =
+                new ArrayList<>(writes.containsKey(key) ? writes.get(key).parts() : List.of());
+        if ((parts(key) & part.bits()) != part.bits()) {
+            parts.add(part);
+        }
+        set(key, new Write(Optional.of(value), false, parts));
     }
 
     /**
@@ -239,8 +295,10 @@ final class WriteBuffer {
         Span covered = page.covered();
         for (Map.Entry<Key, Write> own :
                 writes.subMap(covered.start(), covered.end()).entrySet()) {
-            if (own.getValue().value().isPresent()) {
-                merged.put(own.getKey(), own.getValue().value().get());
+            Optional<byte[]> row = own.getValue()
+                    .over(own.getKey(), Optional.ofNullable(merged.get(own.getKey())));
+            if (row.isPresent()) {
+                merged.put(own.getKey(), row.get());
             } else {
                 merged.remove(own.getKey());
             }

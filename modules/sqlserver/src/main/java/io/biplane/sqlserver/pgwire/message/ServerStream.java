@@ -14,8 +14,10 @@ public final class ServerStream {
     /** More than this waits only if one message is longer. Our choice: as much as the window. */
     private static final int FULL_BYTES = 64 << 10;
 
-    /** Source: CockroachDB "Transactions", automatic retries. */
-    private static final int HELD_BYTES_MAX = 16 << 10;
+    /** Our choice: it bounds what a client can make the server hold. */
+    private static final int HELD_BYTES_MAX = 64 << 20;
+
+    private long heldBytesMax;
 
     /** Where the bytes begin that are held back; negative if none are. */
     private int heldAt = -1;
@@ -35,7 +37,7 @@ public final class ServerStream {
 
     /** Whether to wait until some of it was sent. */
     public boolean isFull() {
-        return bytes.position() >= FULL_BYTES;
+        return sendable() >= FULL_BYTES;
     }
 
     public boolean isEmpty() {
@@ -46,8 +48,9 @@ public final class ServerStream {
         return isHolding() ? heldAt : bytes.position();
     }
 
-    /** Holds back what follows, until {@link #release}, an error, or 16 KiB of it. */
-    public void hold() {
+    /** Holds back what follows, until {@link #release}, an error, or more than {@code bytesMax}. */
+    public void hold(long bytesMax) {
+        heldBytesMax = Math.min(bytesMax, HELD_BYTES_MAX);
         heldAt = bytes.position();
     }
 
@@ -100,7 +103,7 @@ public final class ServerStream {
 
     public void end() {
         bytes.putInt(lengthAt, bytes.position() - lengthAt);
-        if (isHolding() && heldCount() > HELD_BYTES_MAX) {
+        if (isHolding() && heldCount() > heldBytesMax) {
             release();
         }
     }
