@@ -13,6 +13,7 @@
 !{var hasStories = stories.stream().anyMatch(story -> !story.isEmpty());}
 !{var hasOperations = !page.having(one -> one.traffic().operations()).isEmpty();}
 !{var hasStreams = !result.header().first().streams().isEmpty();}
+!{var regional = page.having(one -> one.traffic().phases().stream().flatMap(phase -> phase.regions().stream()).toList());}
 !{var restored = page.having(one -> one.course().restores());}
 !{var connected = page.having(one -> one.details().connections());}
 @template.page.Page(title = result.header().first().heading().title(), body = @`
@@ -31,6 +32,7 @@
 @endfor
 @for(var note : Account.identicalVariants(result))<p>${note}</p>@endfor
 <nav>
+  @if(!regional.isEmpty())<a href="#regions">Regions</a>@endif
   @if(!connected.isEmpty())<a href="#connections">Connections</a>@endif
   @if(hasStreams)<a href="#replication">Replication</a>@endif
   @if(!restored.isEmpty())<a href="#restores">Restores</a>@endif
@@ -46,6 +48,9 @@
       ? ComparePicture.draw(variants, axis) : LatencyPicture.draw(variants.getFirst(), variants, axis))
   </div>
   @template.page.Glance(result)
+@endif
+@if(!regional.isEmpty())
+  @template.page.Regions(regional, variants)
 @endif
 @if(!connected.isEmpty())<h2 id="connections">Connections</h2>@endif
 @for(var account : connected)

@@ -29,7 +29,8 @@ record PathListener(PathRecorder paths, RunObserver observer) implements Operati
                 atNanos - pending.dueAtNanos(),
                 outcome.ending(),
                 entry.ranges(),
-                pending.firstSentAtNanos() >= 0);
+                pending.firstSentAtNanos() >= 0,
+                client.load().regionOf(client.number()).orElse(""));
         long sentAtNanos = pending.firstSentAtNanos() < 0 ? atNanos : pending.firstSentAtNanos();
         paths.ended(client.name(), sample, sentAtNanos, entry);
         observer.operation(client.name(), sample);

@@ -149,6 +149,10 @@ final class VariantOutcome {
         List<CheckResult> checks = new ArrayList<>();
         Set<String> remarks = new LinkedHashSet<>(timeline.remarks());
         remarks.addAll(seen.world().setUpRemarks());
+        remarks.addAll(LoadRemarks.of(
+                scenario,
+                scenario.loads().stream().map(load -> loads.load(load.name())).toList(),
+                faults));
         Loss loss = audit.map(Audit::loss).orElse(Loss.NONE);
         for (Check check : scenario.expectations().always()) {
             Finding answered = interrupted && check.kind().needsLoad()

@@ -5,11 +5,16 @@ import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.Lane;
 
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /**
  * A run in a few lines of text over one axis of virtual time: what the slowest of a hundred
@@ -65,35 +70,66 @@ final class OverTime {
         return (int) Math.min(COLUMNS - 1, Math.max(0, atNanos * COLUMNS / endNanos));
     }
 
-    /** By the moment operations were due; {@code x} where none of them ended ok. */
     private void load(String load) {
-        List<List<Long>> latencies = new ArrayList<>();
-        boolean[] isDue = new boolean[COLUMNS];
-        for (int i = 0; i < COLUMNS; i++) {
-            latencies.add(new ArrayList<>());
-        }
-        for (RawSample sample : variant.details().operations()) {
-            if (sample.load().equals(load) && sample.dueAtNanos() < endNanos) {
-                int column = column(sample.dueAtNanos());
-                isDue[column] = true;
-                if (sample.ending() == RawSample.Ending.OK) {
-                    latencies.get(column).add(sample.responseNanos());
-                }
-            }
-        }
-        long[] slowest =
-                latencies.stream().mapToLong(OverTime::slowestOfHundred).toArray();
-        long lowest = Arrays.stream(slowest).filter(nanos -> nanos > 0).min().orElse(1);
-        long highest = Arrays.stream(slowest).max().orElse(1);
-        StringBuilder columns = new StringBuilder();
-        for (int i = 0; i < COLUMNS; i++) {
-            columns.append(
-                    slowest[i] > 0 ? level(slowest[i], lowest, highest) : isDue[i] ? 'x' : ' ');
-        }
+        Curve curve = curve(sample -> sample.load().equals(load), COLUMNS);
+        long lowest = curve.lowest();
+        long highest = Math.max(lowest, curve.highest());
         row(
-                Rows.format(
-                        "%s p99 %s..%s", load, latency(lowest), latency(Math.max(lowest, highest))),
-                columns.toString());
+                Rows.format("%s p99 %s..%s", load, latency(lowest), latency(highest)),
+                draw(curve, lowest, highest));
+    }
+
+    /** The p99 of some operations, on the scale of all; {@code x} where none ended ok. */
+    static String chart(
+            VariantResult variant, Style style, Predicate<RawSample> isMeant, int columns) {
+        OverTime run = new OverTime(variant, style, _ -> {});
+        Curve own = run.curve(isMeant, columns);
+        long lowest = variant.details().operations().stream()
+                .filter(sample -> sample.ending() == RawSample.Ending.OK)
+                .mapToLong(sample -> Math.max(1, sample.responseNanos()))
+                .min()
+                .orElse(1);
+        return run.draw(own, lowest, run.curve(_ -> true, columns).highest());
+    }
+
+    /**
+     * @param nanos the p99 of what was due in each column; 0 if none of it ended ok, -1 if nothing
+     *     was due
+     */
+    private record Curve(List<Long> nanos) {
+        long lowest() {
+            return nanos.stream().filter(one -> one > 0).min(Long::compare).orElse(1L);
+        }
+
+        long highest() {
+            return Collections.max(nanos);
+        }
+    }
+
+    private Curve curve(Predicate<RawSample> isMeant, int columns) {
+        Map<Long, List<RawSample>> due = variant.details().operations().stream()
+                .filter(sample -> isMeant.test(sample) && sample.dueAtNanos() < endNanos)
+                .collect(Collectors.groupingBy(
+                        sample -> Math.max(0, sample.dueAtNanos()) * columns / endNanos,
+                        TreeMap::new,
+                        Collectors.toList()));
+        return new Curve(LongStream.range(0, columns)
+                .mapToObj(due::get)
+                .map(samples -> samples == null
+                        ? -1
+                        : slowestOfHundred(samples.stream()
+                                .filter(sample -> sample.ending() == RawSample.Ending.OK)
+                                .map(RawSample::responseNanos)
+                                .toList()))
+                .toList());
+    }
+
+    private String draw(Curve curve, long lowest, long highest) {
+        StringBuilder columns = new StringBuilder();
+        curve.nanos()
+                .forEach(nanos -> columns.append(
+                        nanos > 0 ? level(nanos, lowest, highest) : nanos == 0 ? 'x' : ' '));
+        return columns.toString();
     }
 
     private static String latency(long nanos) {

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /**
  * The default summary of a run: the headline, the steps, what clients saw and the expectations that
- * did not pass.
+ * did not pass, and the values of the thresholds that did.
  *
  * <p>Together with the header above it and the verdict below it, it takes at most 40 lines of 120
  * columns. Only a path or a command can be wider, because a cut one could not be copied.
@@ -41,6 +41,8 @@ public final class ShortSummary {
 
     private static final int HEADLINE_LINES_MAX = 3;
     private static final int ENTRY_LINES_MAX = 3;
+    private static final int PASSED_LINES_MAX = 9;
+    private static final int PASSED_THRESHOLDS_MAX = 10;
     private static final int CAUSE_LINES_MAX = 5;
     private static final int NAME_COLUMNS_MAX = 56;
     private static final String INDENT = "    ";
@@ -66,10 +68,19 @@ public final class ShortSummary {
                 summary.steps(),
                 streams,
                 summary.clients(),
+                summary.regions(),
                 summary.trouble(),
                 summary.notes(),
                 expectations));
         int linesLeft = LINES_MAX - lines.size();
+        if (Unmet.of(result).isEmpty()) {
+            // The measured values are the answer of a run that passes, so they get their lines
+            // first.
+            List<String> passed = Screen.fit(List.of(blocks.removeLast()), PASSED_LINES_MAX, style);
+            lines.addAll(Screen.fit(blocks, linesLeft - passed.size(), style));
+            lines.addAll(passed);
+            return lines;
+        }
         // The streams must not push out the first failure.
         if (!Screen.fit(blocks, linesLeft, style)
                 .containsAll(expectations.entries().get(0))) {
@@ -156,6 +167,16 @@ public final class ShortSummary {
                 2);
     }
 
+    private Screen.Block regions() {
+        return new Screen.Block(
+                RegionRows.TITLE,
+                List.of(),
+                result.variants().stream()
+                        .flatMap(variant -> RegionRows.of(variant, style).stream())
+                        .toList(),
+                3);
+    }
+
     private static String millis(OptionalLong nanos) {
         return nanos.isEmpty() ? "-" : Rows.format("%.1f", Rows.millis(nanos.getAsLong()));
     }
@@ -218,7 +239,11 @@ public final class ShortSummary {
             return new Screen.Block(
                     "EXPECTATIONS",
                     List.of(),
-                    List.of(signed(isNoted ? Outcome.UNKNOWN : Outcome.HELD, tally)),
+                    Stream.concat(
+                                    Stream.of(signed(
+                                            isNoted ? Outcome.UNKNOWN : Outcome.HELD, tally)),
+                                    passedThresholds().stream())
+                            .toList(),
                     1);
         }
         List<List<String>> entries = unmet.stream()
@@ -227,7 +252,29 @@ public final class ShortSummary {
                         one.text() + one.expectation().pointer() + "  "
                                 + one.expectation().position()))
                 .toList();
-        return new Screen.Block("EXPECTATIONS   " + tally, List.of(), entries, 3);
+        return new Screen.Block(
+                "EXPECTATIONS   " + tally,
+                List.of(),
+                Stream.concat(entries.stream(), passedThresholds().stream()).toList(),
+                3);
+    }
+
+    /** Each with its measured value, as many in a line as fit; none if there are too many. */
+    private List<List<String>> passedThresholds() {
+        List<String> texts = Account.of(result).stream()
+                .flatMap(account -> account.expectations().stream()
+                        .filter(one -> one.threshold().isPresent() && one.outcome() == Outcome.HELD)
+                        .map(one -> style.plain(one.name() + account.label(" with ", "") + " (was "
+                                + one.detail() + ")")))
+                .toList();
+        List<String> lines = new ArrayList<>();
+        for (String text : texts.size() > PASSED_THRESHOLDS_MAX ? List.<String>of() : texts) {
+            boolean fits = !lines.isEmpty()
+                    && lines.getLast().length() + text.length()
+                            < Screen.COLUMNS - 3 * INDENT.length();
+            lines.add(fits ? lines.removeLast() + "; " + text : text);
+        }
+        return lines.stream().map(line -> signed(Outcome.HELD, line)).toList();
     }
 
     private List<String> signed(Outcome outcome, String text) {

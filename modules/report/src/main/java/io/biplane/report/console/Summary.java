@@ -70,6 +70,7 @@ public final class Summary {
                 totals(variant);
                 overTime(variant);
                 phases(variant);
+                regions(variant);
                 errors(variant.traffic().errors());
                 causes(variant);
                 machines(variant);
@@ -192,6 +193,18 @@ public final class Summary {
             }
         }
         worst.rest("phases", "results.csv").ifPresent(this::line);
+    }
+
+    private void regions(VariantResult variant) {
+        List<List<String>> entries = RegionRows.of(variant, style);
+        if (!entries.isEmpty()) {
+            block(RegionRows.TITLE);
+            Worst<List<String>> first = Worst.of(entries, (_, _) -> 0);
+            first.shown().forEach(lines -> lines.forEach(this::line));
+            if (first.leftOut() > 0) {
+                line("    and " + first.leftOut() + " more rows; results.json has all");
+            }
+        }
     }
 
     /** With the usual one to hold them against, and without moments between two steps. */

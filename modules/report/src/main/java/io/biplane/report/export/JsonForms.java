@@ -62,8 +62,11 @@ final class JsonForms {
     private interface ErrorTotalForm {}
 
     @JsonPropertyOrder(alphabetic = true)
-    @JsonIncludeProperties({"from_ns", "name", "operations", "until_ns"})
-    private interface PhaseForm {}
+    @JsonIncludeProperties({"from_ns", "name", "operations", "regions", "until_ns"})
+    private interface PhaseForm {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        Object regions();
+    }
 
     @JsonPropertyOrder(alphabetic = true)
     @JsonIncludeProperties({"bucket_ns", "cluster", "name", "points", "total"})

@@ -4,14 +4,18 @@ import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.result.LatencySummary;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Phase;
+import io.biplane.testbed.result.RegionTotal;
 
 import org.jspecify.annotations.NullMarked;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Latencies and errors by phase, one row an operation, one group of columns a variant; what is
@@ -38,6 +42,34 @@ record PhaseTable(String phase, boolean isUsual, Map<String, List<List<Figure>>>
 
     /** One for each phase of any variant. */
     static List<PhaseTable> of(List<VariantResult> variants) {
+        return of(
+                variants,
+                phase -> byName(
+                        phase.operations().stream().map(total -> Map.entry(nameOf(total), total))));
+    }
+
+    /** The same with a row per region of clients, load and operation. */
+    static List<PhaseTable> ofRegions(List<VariantResult> variants) {
+        return of(
+                        variants,
+                        phase -> byName(phase.regions().stream()
+                                .filter(one -> !one.total().operation().isEmpty())
+                                .sorted(Comparator.comparing(RegionTotal::region))
+                                .map(one -> Map.entry(one.name(), one.total()))))
+                .stream()
+                .filter(table -> !table.phase.equals(Phase.WARM_UP))
+                .toList();
+    }
+
+    private static Map<String, OperationTotal> byName(
+            Stream<Map.Entry<String, OperationTotal>> rows) {
+        Map<String, OperationTotal> named = new LinkedHashMap<>();
+        rows.forEach(row -> named.put(row.getKey(), row.getValue()));
+        return named;
+    }
+
+    private static List<PhaseTable> of(
+            List<VariantResult> variants, Function<Phase, Map<String, OperationTotal>> totals) {
         List<Map<String, Phase>> phases =
                 variants.stream().map(one -> one.phasesAmong(variants)).toList();
         List<Optional<Phase>> usual =
@@ -50,25 +82,33 @@ record PhaseTable(String phase, boolean isUsual, Map<String, List<List<Figure>>>
                         phases.stream()
                                 .map(own -> Optional.ofNullable(own.get(name)))
                                 .toList(),
-                        usual))
+                        usual,
+                        totals))
                 .toList();
     }
 
     private static PhaseTable of(
-            String name, List<Optional<Phase>> phases, List<Optional<Phase>> usual) {
+            String name,
+            List<Optional<Phase>> phases,
+            List<Optional<Phase>> usual,
+            Function<Phase, Map<String, OperationTotal>> totals) {
         Map<String, List<List<Figure>>> rows = new LinkedHashMap<>();
         phases.stream()
                 .flatMap(Optional::stream)
-                .flatMap(phase -> phase.operations().stream())
-                .filter(total -> total.ok() + total.errors() > 0)
-                .forEach(total -> rows.put(nameOf(total), new ArrayList<>()));
+                .flatMap(phase -> totals.apply(phase).entrySet().stream())
+                .filter(row -> row.getValue().ok() + row.getValue().errors() > 0)
+                .forEach(row -> rows.put(row.getKey(), new ArrayList<>()));
         rows.forEach((operation, row) -> {
             for (int i = 0; i < phases.size(); i++) {
                 // The warm-up is held against itself: no step is felt in it, but clients that
                 // connect.
-                Optional<OperationTotal> before =
-                        total(usual.get(i).filter(_ -> !name.equals(Phase.WARM_UP)), operation);
-                row.add(total(phases.get(i), operation)
+                Optional<OperationTotal> before = usual.get(i)
+                        .filter(_ -> !name.equals(Phase.WARM_UP))
+                        .map(totals)
+                        .map(all -> all.get(operation));
+                row.add(phases.get(i)
+                        .map(totals)
+                        .map(all -> all.get(operation))
                         .map(total -> figures(total, before.orElse(total).response()))
                         .orElse(List.of()));
             }
@@ -105,13 +145,6 @@ record PhaseTable(String phase, boolean isUsual, Map<String, List<List<Figure>>>
                 count >= COUNT_MIN && beforeNanos > 0 && nanos >= FELT_FACTOR * beforeNanos;
         return new Figure(
                 nanos == 0 ? "–" : Html.format("%.1f", nanos / 1e6), isFelt ? " felt" : "");
-    }
-
-    private static Optional<OperationTotal> total(Optional<Phase> phase, String operation) {
-        return phase.stream()
-                .flatMap(found -> found.operations().stream())
-                .filter(total -> nameOf(total).equals(operation))
-                .findFirst();
     }
 
     private static String nameOf(OperationTotal total) {

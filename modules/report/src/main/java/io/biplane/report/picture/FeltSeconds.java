@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -51,11 +52,15 @@ final class FeltSeconds {
 
     /** The seconds in which something was due, in order of time. */
     static List<Second> of(VariantResult variant, String load, String operation) {
+        return of(
+                variant,
+                sample -> sample.load().equals(load) && sample.operation().equals(operation));
+    }
+
+    static List<Second> of(VariantResult variant, Predicate<RawSample> isMeant) {
         TreeMap<Long, List<RawSample>> bySecond = new TreeMap<>();
         for (RawSample sample : variant.details().operations()) {
-            if (sample.load().equals(load)
-                    && sample.operation().equals(operation)
-                    && sample.dueAtNanos() < variant.trace().endedAtNanos()) {
+            if (isMeant.test(sample) && sample.dueAtNanos() < variant.trace().endedAtNanos()) {
                 bySecond.computeIfAbsent(
                                 sample.dueAtNanos() / SECOND_NANOS, second -> new ArrayList<>())
                         .add(sample);

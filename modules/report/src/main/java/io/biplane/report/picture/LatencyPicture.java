@@ -1,12 +1,16 @@
 package io.biplane.report.picture;
 
+import io.biplane.report.outline.ClientFigures;
 import io.biplane.report.svg.Lettering;
 import io.biplane.report.svg.Svg;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.measure.Silences.Silence;
+import io.biplane.testbed.result.LatencySummary;
 import io.biplane.testbed.result.OperationTotal;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Latency quantiles of what was due in each second, one panel an operation, logarithmic, with the
@@ -27,13 +31,20 @@ public final class LatencyPicture extends OperationPanels {
     private final LogScale scale;
     private final boolean hasTrouble;
 
-    private LatencyPicture(VariantResult variant, List<VariantResult> compared, TimeAxis axis) {
+    /** Whether a panel has the operations of one region's clients, and not those of one kind. */
+    private final boolean isByRegion;
+
+    private LatencyPicture(
+            VariantResult variant,
+            List<VariantResult> compared,
+            TimeAxis axis,
+            boolean isByRegion) {
         super(variant, axis);
+        this.isByRegion = isByRegion;
         this.scale = LogScale.ofLatencies(compared, PANEL);
-        this.hasTrouble = variant.traffic().operations().stream()
+        this.hasTrouble = operations().stream()
                 .anyMatch(operation -> operation.errors() > 0
-                        || !ClientOutages.of(variant, operation.load(), operation.operation())
-                                .isEmpty());
+                        || !ClientOutages.of(variant, samplesOf(operation)).isEmpty());
     }
 
     /**
@@ -42,8 +53,43 @@ public final class LatencyPicture extends OperationPanels {
      * @param compared all variants, which share one scale
      */
     public static String draw(VariantResult variant, List<VariantResult> compared, TimeAxis axis) {
-        return new LatencyPicture(variant, compared, axis)
+        return new LatencyPicture(variant, compared, axis, false)
                 .drawPanels("Latency quantiles over virtual time");
+    }
+
+    /** The same with a panel per load and region of its clients. */
+    public static String drawRegions(
+            VariantResult variant, List<VariantResult> compared, TimeAxis axis) {
+        return new LatencyPicture(variant, compared, axis, true)
+                .drawPanels("Latency per client region over virtual time");
+    }
+
+    /** A region's panel has the region's name in place of an operation's, and its load's errors. */
+    @Override
+    List<OperationTotal> operations() {
+        if (!isByRegion) {
+            return super.operations();
+        }
+        return variant.traffic().phases().stream()
+                .limit(1)
+                .flatMap(phase -> phase.regions().stream())
+                .filter(one -> one.total().operation().isEmpty())
+                .map(one -> new OperationTotal(
+                        one.total().virtualCluster(),
+                        one.total().load(),
+                        one.region(),
+                        0,
+                        ClientFigures.of(variant, one.total().load()).errors(),
+                        0,
+                        0,
+                        LatencySummary.NONE,
+                        LatencySummary.NONE))
+                .toList();
+    }
+
+    private Predicate<RawSample> samplesOf(OperationTotal panel) {
+        return sample -> sample.load().equals(panel.load())
+                && panel.operation().equals(isByRegion ? sample.region() : sample.operation());
     }
 
     @Override
@@ -54,8 +100,7 @@ public final class LatencyPicture extends OperationPanels {
     @Override
     void panel(OperationTotal operation, double top) {
         scale.draw(svg, axis.left(), axis.right(), top);
-        List<FeltSeconds.Second> seconds =
-                FeltSeconds.of(variant, operation.load(), operation.operation());
+        List<FeltSeconds.Second> seconds = FeltSeconds.of(variant, samplesOf(operation));
         for (int i = PERCENTS.length - 1; i >= 0; i--) {
             String points = FeltSeconds.curve(seconds, PERCENTS[i], axis, scale, top);
             if (!points.isEmpty()) {
@@ -63,7 +108,7 @@ public final class LatencyPicture extends OperationPanels {
             }
         }
         double strip = top + PANEL + 4;
-        for (Silence silence : ClientOutages.of(variant, operation.load(), operation.operation())) {
+        for (Silence silence : ClientOutages.of(variant, samplesOf(operation))) {
             silence(silence, strip);
         }
         for (FeltSeconds.Second second : seconds) {

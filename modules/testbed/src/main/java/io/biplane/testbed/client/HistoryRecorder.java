@@ -132,6 +132,11 @@ final class HistoryRecorder implements OperationRecorder {
     }
 
     @Override
+    public void readAllRegions(ClientConfig client, Pending pending) {
+        loads.get(client.load().name()).noteAllRegions(pending.operation().f());
+    }
+
+    @Override
     public void refused(ClientConfig client, long atNanos, Pending pending, String why) {
         String error = why + ", at the login";
         neverSent(client, atNanos, pending, "never sent: " + error);

@@ -5,8 +5,11 @@ import akka.actor.typed.ActorRef;
 import io.biplane.testbed.measure.ErrorTally;
 import io.biplane.testbed.measure.Samples;
 
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.IntFunction;
 
 /** A load that was begun, and the handle that ends it. Methods are control. */
@@ -14,6 +17,7 @@ public final class Load {
     private final LoadConfig config;
     private final Samples samples;
     private final ErrorTally errors;
+    private final Set<String> readingAllRegions = new TreeSet<>();
     /** By their numbers. */
     private final Map<Integer, ActorRef<SqlClient.Command>> clients = new TreeMap<>();
 
@@ -41,6 +45,15 @@ public final class Load {
     /** What its clients were told so far where an operation did not end well. */
     ErrorTally errors() {
         return errors;
+    }
+
+    /** The scripts that have read all regions so far, sorted. */
+    public List<String> scriptsReadingAllRegions() {
+        return List.copyOf(readingAllRegions);
+    }
+
+    void noteAllRegions(String script) {
+        readingAllRegions.add(script);
     }
 
     /** Each client gives its connection up, if it has one, and makes another. */

@@ -33,6 +33,9 @@ interface OperationRecorder {
     /** An operation has no answer: it was never sent, or the load ended while it was under way. */
     void unanswered(ClientConfig client, long atNanos, Pending pending, String why);
 
+    /** A statement of an operation has read all partitions of a table that is regional by row. */
+    void readAllRegions(ClientConfig client, Pending pending);
+
     /** An operation is over. */
     void ended(ClientConfig client, String node, long atNanos, Pending pending, Ending ending);
 

@@ -386,6 +386,9 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
         Pending pending = running.orElseThrow();
         timers.cancel(TimedOut.INSTANCE);
         Optional<ScriptState> script = pending.at().script();
+        if (script.isPresent() && result.work().readsAllRegions()) {
+            recorder.readAllRegions(config, pending);
+        }
         if (!result.isSuccess() && script.isEmpty()) {
             onRefused(pending, result.error().orElseThrow());
             return;

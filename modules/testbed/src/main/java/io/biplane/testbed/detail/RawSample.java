@@ -10,6 +10,7 @@ package io.biplane.testbed.detail;
  * @param ending how it ended
  * @param ranges which it used
  * @param wasSent false if its client was busy or had no connection until its end
+ * @param region of its client; empty if that has none
  */
 public record RawSample(
         String load,
@@ -18,7 +19,8 @@ public record RawSample(
         long responseNanos,
         Ending ending,
         RangeUse ranges,
-        boolean wasSent) {
+        boolean wasSent,
+        String region) {
     /** One that was sent. */
     public RawSample(
             String load,
@@ -27,7 +29,7 @@ public record RawSample(
             long responseNanos,
             Ending ending,
             RangeUse ranges) {
-        this(load, operation, dueAtNanos, responseNanos, ending, ranges, true);
+        this(load, operation, dueAtNanos, responseNanos, ending, ranges, true, "");
     }
 
     /** One that reached no range. */

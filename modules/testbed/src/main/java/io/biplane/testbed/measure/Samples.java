@@ -289,8 +289,26 @@ public final class Samples {
 
     /** As {@link #total}, for many windows: each costs only what is in it. */
     public Function<Window, OperationTotal> totals(String operation) {
+        return totals(operation, wanted(operation));
+    }
+
+    /** The same for the clients of one region. */
+    public Function<Window, OperationTotal> totals(String region, String operation) {
+        return totals(operation, wanted(operation).and(i -> clients[i].region().equals(region)));
+    }
+
+    /** The regions of the clients, sorted. */
+    public List<String> regions() {
+        return Arrays.stream(clients, 0, count)
+                .map(Client::region)
+                .filter(region -> !region.isEmpty())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private Function<Window, OperationTotal> totals(String operation, IntPredicate wanted) {
         TreeMap<Long, List<Integer>> byMoment = new TreeMap<>();
-        IntPredicate wanted = wanted(operation);
         IntStream.range(0, count)
                 .filter(i -> wanted.test(i))
                 .forEach(i -> byMoment.computeIfAbsent(countsAt(i), at -> new ArrayList<>(1))
@@ -678,7 +696,8 @@ public final class Samples {
                         doneAtNanos[i] - dueAtNanos[i],
                         outcome(i).ending(),
                         ranges[i],
-                        sentAtNanos[i] >= 0))
+                        sentAtNanos[i] >= 0,
+                        clients[i].region()))
                 .toList();
     }
 

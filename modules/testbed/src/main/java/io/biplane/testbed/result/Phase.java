@@ -13,13 +13,15 @@ import java.util.function.Function;
  *
  * @param step id of the step that its name tells of; empty before the first
  * @param operations one a load and operation, in file order
+ * @param regions per load and region of its clients: all operations, then each
  */
 public record Phase(
         String name,
         String step,
         long fromNanos,
         long untilNanos,
-        List<OperationTotal> operations) {
+        List<OperationTotal> operations,
+        List<RegionTotal> regions) {
     /** The phase until all clients are connected. */
     public static final String WARM_UP = "warm-up";
 
@@ -28,11 +30,12 @@ public record Phase(
 
     public Phase {
         operations = List.copyOf(operations);
+        regions = List.copyOf(regions);
     }
 
     /** One that tells of no step. */
     public Phase(String name, long fromNanos, long untilNanos, List<OperationTotal> operations) {
-        this(name, "", fromNanos, untilNanos, operations);
+        this(name, "", fromNanos, untilNanos, operations, List.of());
     }
 
     /**

@@ -5,6 +5,7 @@ import io.biplane.testbed.measure.Silences;
 import io.biplane.testbed.result.FaultWindow;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Phase;
+import io.biplane.testbed.result.RegionTotal;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Cuts a run into the stretches a reader thinks in: before, during each step, after it. */
 public final class Phases {
@@ -31,7 +33,17 @@ public final class Phases {
     /** Of each load and operation. */
     private final List<Function<Samples.Window, OperationTotal>> totals;
 
+    private final List<Function<Samples.Window, RegionTotal>> regions = new ArrayList<>();
+
     private Phases(List<Samples> loads) {
+        for (Samples load : loads) {
+            for (String region : load.regions()) {
+                Stream.concat(Stream.of(""), load.operations().stream())
+                        .map(operation -> load.totals(region, operation))
+                        .forEach(totals -> regions.add(
+                                totals.andThen(total -> new RegionTotal(region, total))));
+            }
+        }
         totals = loads.stream()
                 .flatMap(samples -> samples.operations().stream().map(samples::totals))
                 .toList();
@@ -136,6 +148,7 @@ public final class Phases {
                 step,
                 from,
                 until,
-                totals.stream().map(total -> total.apply(window)).toList()));
+                totals.stream().map(total -> total.apply(window)).toList(),
+                regions.stream().map(total -> total.apply(window)).toList()));
     }
 }
