@@ -69,8 +69,9 @@ class DatabasesTest {
     }
 
     @Test
-    void when_aDatabaseIsDroppedDuringATransaction_then_itsWritesDoNotCommit() {
+    void when_aDatabaseIsDroppedAfterATransactionsLeaseHasExpired_then_itsWritesDoNotCommit() {
         seconds(user, "BEGIN", "INSERT INTO t VALUES (1, 'lost')");
+        stall();
         seconds(changer, "DROP DATABASE shop", "CREATE DATABASE shop", CREATE);
 
         assertThat(code(user, "COMMIT")).isEqualTo("40001");

@@ -211,8 +211,8 @@ class DescriptorLeasesTest {
             test.runFor(round * 0.0004);
             ActiveFault session = stall("/session-1");
             test.sim.at(test.sim.nowNanos() + 100_000_000L, server::end);
+            test.sim.at(test.sim.nowNanos() + 700_000_000L, session::end);
             seconds(changer, "DROP TABLE u" + round);
-            session.end();
             test.runUntil(() -> user.replies.size() > replies, 5);
 
             assertThat(user.execute(select).error().map(SqlError::code))
@@ -261,7 +261,7 @@ class DescriptorLeasesTest {
     @Test
     void when_aTransactionWritesBeforeAndAfterAnIndexIsMade_then_itIsRefused() {
         seconds(user, "BEGIN", "INSERT INTO t VALUES (1, 'a')");
-        seconds(changer, "CREATE INDEX by_v ON t (v)");
+        pastTheLease("CREATE INDEX by_v ON t (v)");
 
         assertThat(user.execute("INSERT INTO t VALUES (2, 'a')").error().map(SqlError::code))
                 .contains("40001");
@@ -318,7 +318,7 @@ class DescriptorLeasesTest {
     @Test
     void when_aClientHangsUpWhileItsCommitChecksAnOldTable_then_nothingIsHeldUp() {
         seconds(user, "BEGIN", "INSERT INTO t VALUES (1, 'a')");
-        seconds(changer, "CREATE INDEX by_v ON t (v)");
+        pastTheLease("CREATE INDEX by_v ON t (v)");
         user.send("COMMIT");
         test.runFor(0.0005);
         user.close();
@@ -348,6 +348,14 @@ class DescriptorLeasesTest {
                 .contains("by_v");
     }
 
+    /** Changes that would wait for the user's transaction, if its server kept its lease. */
+    private void pastTheLease(String... changes) {
+        ActiveFault stuck = stall("");
+        seconds(changer, changes);
+        stuck.end();
+        test.runFor(2);
+    }
+
     private ActiveFault stall(String child) {
         return test.cluster
                 .node("n3")
@@ -368,7 +376,7 @@ class DescriptorLeasesTest {
                 "CREATE TABLE p (k INT8 PRIMARY KEY, v STRING, INDEX by_v (v))",
                 "CREATE TABLE q (k INT8 PRIMARY KEY)");
         seconds(user, "BEGIN", "SELECT count(*) FROM p WHERE v = 'a'", "INSERT INTO q VALUES (1)");
-        seconds(changer, change.split("; "));
+        pastTheLease(change.split("; "));
         seconds(
                 changer,
                 "BEGIN",

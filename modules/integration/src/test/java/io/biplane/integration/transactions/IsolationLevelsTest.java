@@ -154,6 +154,8 @@ class IsolationLevelsTest {
         a.run(
                 "SET autocommit_before_ddl = off",
                 "BEGIN ISOLATION LEVEL " + level.text(),
+                // READ COMMITTED allows no first schema change after a write.
+                "CREATE TABLE IF NOT EXISTS first (k INT8 PRIMARY KEY)",
                 "UPDATE t SET v = 11 WHERE k = 1",
                 "SAVEPOINT s",
                 "CREATE TABLE gone (k INT8 PRIMARY KEY)",

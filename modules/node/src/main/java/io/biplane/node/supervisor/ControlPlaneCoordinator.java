@@ -1,5 +1,6 @@
 package io.biplane.node.supervisor;
 
+import io.biplane.sql.admin.TableRelease;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
@@ -224,9 +225,9 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
     private Behavior<Command> onFromStatement(FromStatement message) {
         CoordinatorClient.Question question = message.question();
         switch (question.request()) {
-            case CoordinatorPort.RefreshSystem _ -> refresh(question, TenantId.SYSTEM);
-            case CoordinatorPort.RefreshOwn _, CoordinatorPort.WaitForOneVersion _ ->
-                refresh(question, question.tenant());
+            case CoordinatorPort.RefreshSystem _ -> refresh(question, TenantId.SYSTEM, TableRelease.NONE);
+            case CoordinatorPort.RefreshOwn _ -> refresh(question, question.tenant(), TableRelease.NONE);
+            case CoordinatorPort.WaitForOneVersion wait -> refresh(question, question.tenant(), wait.tables());
             case CoordinatorPort.ReadSettings _ ->
                 readSettings(question, new PeerRequest.RefreshNode());
             case CoordinatorPort.WaitForSetting _ -> waitForSetting(question);
@@ -252,13 +253,13 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
         return this;
     }
 
-    private void refresh(CoordinatorClient.Question question, TenantId tenant) {
+    private void refresh(CoordinatorClient.Question question, TenantId tenant, TableRelease tables) {
         ask(
                 question,
                 setup.nodes().members(),
-                new PeerRequest.RefreshRows(tenant),
+                new PeerRequest.RefreshRows(tenant, tables),
                 REFRESH_LIMIT,
-                (missing, refusals) -> answer(question, Optional.empty()));
+                (_, refusals) -> answer(question, refusals.values().stream().findFirst()));
     }
 
     /** The system's rows first: overrides then reach the server ahead of its own read. */
@@ -397,7 +398,7 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
         if (round == null) {
             return this;
         }
-        round.leases().onLate();
+        round.leases().onLate(holder -> round.refusals().put(holder, "its lease has expired"));
         List<NodeId> holders = round.leases().holders();
         if (holders.isEmpty()) {
             end(late.round());
@@ -420,7 +421,7 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
 
     private Behavior<Command> onPeerRequest(PeerRequest request) {
         switch (request.question()) {
-            case PeerRequest.RefreshRows(TenantId tenant) -> refreshOwn(request, tenant);
+            case PeerRequest.RefreshRows(TenantId tenant, TableRelease tables) -> refreshOwn(request, tenant, tables);
             case PeerRequest.RefreshNode() ->
                 setup.watch().tell(new ControlWatch.Refresh(await(request, 1), controlRead));
             case PeerRequest.Validate(var to) ->
@@ -447,14 +448,14 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
      * The system's rows are read by the node and by its system SQL server, others by their own
      * server alone.
      */
-    private void refreshOwn(PeerRequest request, TenantId tenant) {
+    private void refreshOwn(PeerRequest request, TenantId tenant, TableRelease tables) {
         long id = await(request, tenant.isSystem() ? 2 : 1);
         if (tenant.isSystem()) {
             setup.watch().tell(new ControlWatch.Refresh(id, controlRead));
         } else {
             setup.watch().tell(ControlWatch.Wake.INSTANCE);
         }
-        tellServers(new VirtualClusters.Refresh(id, tenant, rowsRead), id);
+        tellServers(new VirtualClusters.Refresh(id, tenant, tables, rowsRead), id);
     }
 
     private long await(PeerRequest request, int left) {

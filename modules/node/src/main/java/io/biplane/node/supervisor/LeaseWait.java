@@ -1,5 +1,6 @@
 package io.biplane.node.supervisor;
 
+import java.util.function.Consumer;
 import io.biplane.base.id.NodeId;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kv.clock.HybridClock;
@@ -47,11 +48,12 @@ final class LeaseWait {
     }
 
     /** The time for answers is over. */
-    void onLate() {
+    void onLate(Consumer<NodeId> expired) {
         long nowNanos = clock.peek().wallNanos();
         for (NodeId holder : holders()) {
             if (leases.get(holder) < nowNanos) {
                 end(holder, true);
+                expired.accept(holder);
             } else if (late.add(holder)) {
                 services.emit(new NodeChange.DescriptorLeaseAwaited(virtualCluster, holder));
             }

@@ -1,5 +1,6 @@
 package io.biplane.node.supervisor;
 
+import io.biplane.sql.admin.TableRelease;
 import akka.actor.typed.ActorRef;
 
 import io.biplane.base.codec.CorruptDataException;
@@ -63,7 +64,8 @@ public final class NodeWire {
 
     private static void write(Question question, WireWriter out) {
         switch (question) {
-            case RefreshRows(TenantId tenant) -> out.u8(REFRESH_ROWS).varint(tenant.value());
+            case RefreshRows(TenantId tenant, TableRelease tables) ->
+                out.u8(REFRESH_ROWS).varint(tenant.value()).list(tables.ids(), out::varint).bool(tables.isForced());
             case Validate(var to) -> out.u8(VALIDATE).clusterVersion(to);
             case Bump(var to) -> out.u8(BUMP).clusterVersion(to);
             case IsUp(TenantId tenant) -> out.u8(IS_UP).varint(tenant.value());
@@ -76,7 +78,7 @@ public final class NodeWire {
         long id = in.varint();
         int kind = in.u8();
         Question question = switch (kind) {
-            case REFRESH_ROWS -> new RefreshRows(new TenantId(in.varint()));
+            case REFRESH_ROWS -> new RefreshRows(new TenantId(in.varint()), new TableRelease(in.list(in::varint), in.bool()));
             case VALIDATE -> new Validate(in.clusterVersion());
             case BUMP -> new Bump(in.clusterVersion());
             case REFRESH_NODE -> new RefreshNode();

@@ -1,5 +1,6 @@
 package io.biplane.node.supervisor;
 
+import io.biplane.sql.admin.TableRelease;
 import akka.actor.typed.ActorRef;
 
 import io.biplane.base.id.ClusterVersion;
@@ -21,8 +22,12 @@ record PeerRequest(long id, Question question, ActorRef<Answer> replyTo)
     /** What is asked. */
     sealed interface Question {}
 
-    /** Rows of a virtual cluster changed: read them now. */
-    record RefreshRows(TenantId tenant) implements Question {}
+    /** Rows of a virtual cluster changed: read them now, and release those tables. */
+    record RefreshRows(TenantId tenant, TableRelease tables) implements Question {
+        RefreshRows(TenantId tenant) {
+            this(tenant, TableRelease.NONE);
+        }
+    }
 
     /** Read the system's rows now; your system SQL server need not. */
     record RefreshNode() implements Question {}

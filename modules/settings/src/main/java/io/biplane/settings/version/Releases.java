@@ -26,7 +26,8 @@ public final class Releases {
             innovation(25, 3),
             regular(25, 4),
             innovation(26, 1),
-            regular(26, 2));
+            regular(26, 2),
+            innovation(26, 3));
 
     private Releases() {}
 

@@ -30,6 +30,7 @@ class VersionRulesTest {
         "25.4, 25.2",
         "26.1, 25.4",
         "26.2, 25.4",
+        "26.3, 26.2",
     })
     void when_aBinaryIsAsked_then_itReachesBackToTheReleaseBefore_skippingOneInnovation(
             String binary, String least) {

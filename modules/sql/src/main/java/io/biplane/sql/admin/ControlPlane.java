@@ -43,15 +43,15 @@ public interface ControlPlane {
      *     no server can use the old one any more, and fails with 40003 if that cannot be found out;
      *     otherwise when those have read that can be reached
      */
-    default Promise<Unit> tellOfTables(boolean hasReplaced) {
+    default Promise<Unit> tellOfTables(boolean hasReplaced, TableRelease tables) {
         return Promise.done();
     }
 
     /**
-     * Completes when each SQL server of the virtual cluster has read the descriptors again, or has
-     * lost its lease. By default there are no others.
+     * Completes when each SQL server of the virtual cluster has read the descriptors again and
+     * its sessions have released {@code tables}, or has lost its lease. By default there are no others.
      */
-    default Promise<Unit> awaitLeases() {
+    default Promise<Unit> awaitLeases(TableRelease tables) {
         return Promise.done();
     }
 
@@ -142,6 +142,11 @@ public interface ControlPlane {
 
     default DroppedData droppedData() {
         return DroppedData.KEPT;
+    }
+
+    /** The value of {@code sql.schema.auto_unlock.enabled}. */
+    default boolean unlocksSchema() {
+        return true;
     }
 
     /** Throws 42501 if the session may not change tables. By default it may. */

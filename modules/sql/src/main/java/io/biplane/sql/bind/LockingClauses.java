@@ -61,8 +61,21 @@ final class LockingClauses {
                 .filter(clause -> !table.isSystem())
                 .map(Query.Locking::lock)
                 .reduce(LockingClauses::stronger)
-                .map(lock -> List.of(new Target(table, 0, lock)))
+                .map(lock -> List.of(new Target(table, 0, checked(lock, table))))
                 .orElse(List.of());
+    }
+
+    /** Source: CockroachDB "FOR UPDATE and FOR SHARE", known limitations. */
+    private RowLock checked(RowLock lock, TableDescriptor table) {
+        if (lock.policy() == RowLock.Wait.SKIP_LOCKED && table.familyCount() > 1) {
+            throw SqlError.of(
+                            SqlState.FEATURE_NOT_SUPPORTED,
+                            "SKIP LOCKED cannot be used for tables with multiple column families")
+                    .at(clauses.getFirst().position())
+                    .hint("Keep the columns of table " + table.name() + " in one family.")
+                    .toException();
+        }
+        return lock;
     }
 
     /** A subquery in FROM, with the clauses that apply to it. */

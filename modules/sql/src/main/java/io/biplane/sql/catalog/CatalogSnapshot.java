@@ -164,6 +164,13 @@ public final class CatalogSnapshot {
         return bySchema(databaseId).getOrDefault(schema, Collections.emptySortedMap());
     }
 
+    /** The same with {@code table} in place of the one that has its id. */
+    public CatalogSnapshot with(TableDescriptor table) {
+        return new CatalogSnapshot(
+                List.copyOf(databases()),
+                tables.stream().map(one -> one.id() == table.id() ? table : one).toList());
+    }
+
     /** The full name of one of this snapshot's tables. */
     public QualifiedName qualifiedName(TableDescriptor table) {
         return new QualifiedName(

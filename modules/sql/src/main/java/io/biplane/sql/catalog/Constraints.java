@@ -56,8 +56,12 @@ public record Constraints(List<Constraint> all, boolean wasReferenced) {
     }
 
     public Constraints with(Constraint constraint) {
+        return withAll(List.of(constraint));
+    }
+
+    public Constraints withAll(List<Constraint> added) {
         List<Constraint> more = new ArrayList<>(all);
-        more.add(constraint);
+        more.addAll(added);
         return new Constraints(more, wasReferenced);
     }
 

@@ -284,6 +284,11 @@ public record TableDescriptor(
         return declaredKey().stream().sorted().toList().equals(ordinals);
     }
 
+    /** How many column families hold its values. */
+    public long familyCount() {
+        return columns.stream().filter(column -> !column.isVirtual()).map(ColumnDescriptor::family).distinct().count();
+    }
+
     /** Positions of the columns that {@code *} stands for. */
     public List<Integer> visibleOrdinals() {
         List<Integer> ordinals = new ArrayList<>(columns.size());

@@ -38,6 +38,10 @@ public final class ReadTables {
         return due;
     }
 
+    public boolean hasWritten() {
+        return hasWritten;
+    }
+
     /** Takes the state of another. */
     public void copyFrom(ReadTables other) {
         unguarded.clear();

@@ -69,6 +69,11 @@ public final class CatalogCache {
         return lastLoaded;
     }
 
+    /** The copy, or else what the latest load has found. */
+    public CatalogSnapshot newestKnown() {
+        return snapshot.orElse(lastLoaded);
+    }
+
     /** The copy, if statements may be planned by it. */
     public Optional<CatalogSnapshot> leased() {
         return isLeased.getAsBoolean() ? snapshot : Optional.empty();

@@ -1,5 +1,6 @@
 package io.biplane.sql.ddl;
 
+import java.util.function.LongConsumer;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
@@ -57,10 +58,22 @@ public final class CatalogStore {
     private static final int MARKED_BYTES = Long.BYTES + 1;
 
     private final Key tenantPrefix;
-    private final CatalogDecoder decoder = new CatalogDecoder();
+    private final CatalogDecoder decoder;
+    private final LongConsumer onReplaced;
 
     public CatalogStore(Key tenantPrefix) {
+        this(tenantPrefix, new CatalogDecoder(), _ -> {});
+    }
+
+    private CatalogStore(Key tenantPrefix, CatalogDecoder decoder, LongConsumer onReplaced) {
         this.tenantPrefix = tenantPrefix;
+        this.decoder = decoder;
+        this.onReplaced = onReplaced;
+    }
+
+    /** The same store, which reports the id of each table that is changed or dropped through it. */
+    public CatalogStore reporting(LongConsumer replaced) {
+        return new CatalogStore(tenantPrefix, decoder, replaced);
     }
 
     Key tenantPrefix() {
@@ -332,11 +345,13 @@ public final class CatalogStore {
 
     /** Puts a new version of a table in place of the one that {@code transaction} has read. */
     void change(KvTransaction transaction, TableDescriptor table) {
+        onReplaced.accept(table.id());
         transaction.put(
                 CatalogKeys.descriptor(tenantPrefix, table.id()), DescriptorCodec.encode(table));
     }
 
     void drop(KvTransaction transaction, long tableId, QualifiedName name) {
+        onReplaced.accept(tableId);
         transaction.put(CatalogKeys.namespace(tenantPrefix, name), bytes(DROPPED));
         transaction.delete(CatalogKeys.descriptor(tenantPrefix, tableId));
         unmark(transaction, tableId);
@@ -351,9 +366,9 @@ public final class CatalogStore {
      * Marks the tables that have these names, until they are dropped or unmarked. A server that has
      * read the marker reads the descriptor at each commit that depends on it.
      *
-     * @return whether any of the names belongs to a table
+     * @return the ids of those tables
      */
-    public Promise<Boolean> markUnleasable(KvTransaction transaction, List<QualifiedName> names) {
+    public Promise<List<Long>> markUnleasable(KvTransaction transaction, List<QualifiedName> names) {
         return tableIds(transaction, names).map(entries -> {
             List<Long> ids = entries.stream().filter(id -> id != DROPPED).toList();
             for (long id : ids) {
@@ -361,7 +376,7 @@ public final class CatalogStore {
                         CatalogKeys.unleasable(tenantPrefix, id),
                         CatalogKeys.descriptor(tenantPrefix, id).bytes());
             }
-            return !ids.isEmpty();
+            return ids;
         });
     }
 

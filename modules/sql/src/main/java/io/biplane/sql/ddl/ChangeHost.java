@@ -1,5 +1,6 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.sql.admin.TableRelease;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
@@ -41,8 +42,11 @@ public interface ChangeHost extends ChunkHost {
     /** Runs {@code body} on one snapshot, and again if that has to move. */
     <T> Promise<T> read(Function<KvTransaction, Promise<T>> body);
 
-    /** Completes when no SQL server can write by a descriptor that was replaced before the call. */
-    Promise<Unit> awaitLeases();
+    /**
+     * Completes when no SQL server uses a descriptor that was replaced before the call, nor any
+     * transaction one of these tables.
+     */
+    Promise<Unit> awaitLeases(TableRelease tables);
 
     /**
      * A pass over a table in one phase.

@@ -61,7 +61,7 @@ final class ChangePhases {
         for (String name : change.validated()) {
             constraints = constraints.validated(name);
         }
-        TableDescriptor published = in(table, Phase.DROPPING, ElementState.PUBLIC);
+        TableDescriptor published = revealed(table);
         published = published.toBuilder()
                 .columns(published.columns().stream()
                         .map(column -> change.notNull().contains(column.id())
@@ -83,6 +83,19 @@ final class ChangePhases {
                         .build(),
                 change.otherKey().get(),
                 change.jobId());
+    }
+
+    /** With the columns and indexes that its change adds as public ones. */
+    static TableDescriptor revealed(TableDescriptor table) {
+        PendingChange.Dropped dropped = table.change().orElseThrow().dropped();
+        return table.toBuilder()
+                .columns(table.columns().stream()
+                        .map(column -> dropped.columns().contains(column.id()) ? column : column.withState(ElementState.PUBLIC))
+                        .toList())
+                .indexes(table.indexes().stream()
+                        .map(index -> dropped.indexes().contains(index.id()) ? index : index.withState(ElementState.PUBLIC))
+                        .toList())
+                .build();
     }
 
     /** The two primary keys swap roles, and so do the indexes that lead to them. */

@@ -1,5 +1,7 @@
 package io.biplane.sql.ddl;
 
+import io.biplane.sql.catalog.ObjectLinks;
+import io.biplane.sql.bind.StoredSql;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
@@ -64,13 +66,22 @@ final class RegionUses {
             throw used("is the home region for", object, "Give the table another locality.");
         }
         String literal = Unparser.unparse(new Expr.StringLiteral(region.label(), 0));
-        if (!ordinals(object).isEmpty()
-                && storedSql(object).anyMatch(sql -> sql.contains(literal))) {
+        if (storedSql(object).anyMatch(sql -> sql.contains(literal))
+                && (object.info().view().isPresent() ? namesRegion(object) : !ordinals(object).isEmpty())) {
             throw used(
                     "is used in the definition of",
                     object,
                     "Change or drop what names the region.");
         }
+    }
+
+    /** A view can compare regions without returning one. Its text then changes with the label. */
+    private boolean namesRegion(TableDescriptor view) {
+        EnumType kind = ObjectLinks.enumOf(type);
+        EnumType relabeled = kind.with(kind.id(), kind.values().stream()
+                .map(value -> value.equals(region) ? new EnumValue(value.order(), value.label() + "'") : value)
+                .toList());
+        return !StoredSql.withLabels(edit.catalog(), view, relabeled).equals(view);
     }
 
     private static Stream<String> storedSql(TableDescriptor object) {

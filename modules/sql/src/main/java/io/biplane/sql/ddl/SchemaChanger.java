@@ -1,5 +1,9 @@
 package io.biplane.sql.ddl;
 
+import java.util.List;
+import java.util.TreeSet;
+import io.biplane.sql.catalog.Constraints;
+import io.biplane.sql.admin.TableRelease;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.sql.admin.RegionPort;
@@ -82,12 +86,21 @@ public final class SchemaChanger {
 
     private Promise<Unit> advance() {
         return host.read(store::load)
-                .flatMap(catalog -> host.awaitLeases()
+                .flatMap(catalog -> host.awaitLeases(related(catalog))
                         .flatMap(released -> own(catalog)
                                 .map(table -> work(catalog, table)
                                         .flatMap(done -> leave(table))
                                         .flatMap(left -> advance()))
                                 .orElseGet(Promise::done)));
+    }
+
+    /** The table, and those that its new foreign keys make check their deletions. */
+    private TableRelease related(CatalogSnapshot catalog) {
+        TreeSet<Long> ids = new TreeSet<>(List.of(tableId));
+        own(catalog).ifPresent(table -> new Constraints(change(table).added(), false)
+                .foreignKeys()
+                .forEach(key -> ids.add(key.tableId())));
+        return TableRelease.of(ids);
     }
 
     private Optional<TableDescriptor> own(CatalogSnapshot catalog) {
@@ -210,8 +223,9 @@ public final class SchemaChanger {
                 SearchPath.of(catalog.qualifiedName(table).database()),
                 false,
                 true,
-                host::awaitLeases,
-                names -> host.awaitLeases(),
+                SchemaLocks.NONE,
+                () -> host.awaitLeases(TableRelease.NONE),
+                _ -> host.awaitLeases(TableRelease.NONE),
                 host.dropped(),
                 RegionPort.NONE,
                 Optional.empty());

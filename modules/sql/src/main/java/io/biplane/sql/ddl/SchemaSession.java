@@ -41,7 +41,7 @@ public record SchemaSession(
         SearchPath path,
         boolean isSafeUpdates,
         boolean isAlone,
-
+        SchemaLocks locks,
         Supplier<Promise<?>> leaseWait,
         Function<List<QualifiedName>, Promise<Unit>> endLeases,
         DroppedData dropped,

@@ -160,7 +160,7 @@ public final class SchemaStatements {
             ColumnObjects objects,
             KvTransaction transaction,
             SchemaSession session) {
-        TableDescriptor model = TableDefinitions.describe(create, objects, session.settings());
+        TableDescriptor model = session.locks().created(TableDefinitions.describe(create, objects, session.settings()), create.parameters());
         return NewObject.place(
                         store,
                         transaction,

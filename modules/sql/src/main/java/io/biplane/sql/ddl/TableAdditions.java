@@ -62,6 +62,11 @@ final class TableAdditions {
         this.objects = ColumnObjects.of(edit);
     }
 
+    /** Continues after the deferred actions of the transaction's earlier statements. */
+    void follow(List<Action> earlier) {
+        deferred.addAll(earlier);
+    }
+
     /** Columns come first, so that constraints can name them in any order. */
     void addAll(List<Action> actions) {
         List<Action> rest = new ArrayList<>();
@@ -453,7 +458,8 @@ final class TableAdditions {
                         List.copyOf(added),
                         List.copyOf(validated),
                         otherKey,
-                        deferredSql)))
+                        deferredSql,
+                        PendingChange.Dropped.NONE)))
                 .build();
     }
 }

@@ -51,6 +51,9 @@ public final class TableChanges {
 
     public record Pending(long tableId, long jobId, boolean isPublished) implements Outcome {}
 
+    /** The change of this table goes on when its transaction has committed. */
+    public record AtCommit(long tableId) implements Outcome {}
+
     /** Nothing was written, because a table has a pending change. */
     public record Blocked(long jobId) implements Outcome {}
 
@@ -60,6 +63,9 @@ public final class TableChanges {
     private final CatalogSnapshot catalog;
     private final Optional<SchemaJobs> jobs;
     private final Set<Long> made;
+
+    /** Present if the table existed before the open transaction. */
+    private final Optional<OpenChange> open;
 
     /**
      * @param catalog as {@code transaction} has read it
@@ -73,6 +79,18 @@ public final class TableChanges {
             CatalogSnapshot catalog,
             Optional<SchemaJobs> jobs,
             Set<Long> made) {
+        this(store, transaction, session, catalog, jobs, made, Optional.empty());
+    }
+
+    private TableChanges(
+            CatalogStore store,
+            KvTransaction transaction,
+            SchemaSession session,
+            CatalogSnapshot catalog,
+            Optional<SchemaJobs> jobs,
+            Set<Long> made,
+            Optional<OpenChange> open) {
+        this.open = open;
         this.store = store;
         this.transaction = transaction;
         this.session = session;
@@ -134,16 +152,49 @@ public final class TableChanges {
     }
 
     public Promise<Outcome> begin(TableChange change) {
-        List<TableDescriptor> tables = targets(change, catalog, session.path());
+        List<TableDescriptor> tables = targets(change, withOwnIndexes(change), session.path()).stream()
+                .map(table -> catalog.table(table.id()).orElseThrow())
+                .toList();
         Optional<PendingChange> other =
-                tables.stream().flatMap(table -> table.change().stream()).findFirst();
+                tables.stream().flatMap(table -> table.change().stream()).filter(pending -> pending.jobId() != PendingChange.UNCOMMITTED).findFirst();
         if (other.isPresent()) {
             return Promise.ready(new Blocked(other.get().jobId()));
         }
         if (tables.isEmpty()) {
             return Promise.ready(new Done(false));
         }
-        TableDescriptor table = tables.get(0);
+        tables.stream()
+                .filter(table -> !made.contains(table.id()))
+                .forEach(table -> session.locks().check(table, change, session.isAlone()));
+        TableDescriptor table = tables.getFirst();
+        if (session.isAlone()
+                || made.contains(table.id())
+                || change instanceof TableChange.Truncate
+                || change instanceof TableChange.RenameTable) {
+            return begin(change, tables);
+        }
+        OpenChange own = new OpenChange(table);
+        own.checkOpen();
+        TableDescriptor draft = own.draft();
+        return new TableChanges(store, transaction, session, catalog.with(draft), jobs, made, Optional.of(own))
+                .begin(change, List.of(draft));
+    }
+
+    /** The catalog in which a statement finds an index that its transaction is adding. */
+    private CatalogSnapshot withOwnIndexes(TableChange change) {
+        CatalogSnapshot all = catalog;
+        if (!session.isAlone() && !(change instanceof TableChange.Alter)) {
+            for (TableDescriptor table : catalog.tables()) {
+                if (table.change().filter(own -> own.jobId() == PendingChange.UNCOMMITTED).isPresent()) {
+                    all = all.with(new OpenChange(table).draft());
+                }
+            }
+        }
+        return all;
+    }
+
+    private Promise<Outcome> begin(TableChange change, List<TableDescriptor> tables) {
+        TableDescriptor table = tables.getFirst();
         return switch (change) {
             case TableChange.Truncate _ -> truncate(tables);
             case TableChange.RenameTable rename ->
@@ -219,12 +270,18 @@ public final class TableChanges {
     private Promise<Outcome> alter(
             TableDescriptor table, TableChange change, Consumer<TableAdditions> collect) {
         TableAdditions additions = new TableAdditions(table, objects());
+        List<Action> earlier = open.map(OpenChange::deferred).orElse(List.of());
+        additions.follow(earlier);
         collect.accept(additions);
-        if (additions.isEmpty() && additions.deferred().isEmpty()) {
+        List<Action> own = additions.deferred().stream().filter(action -> !earlier.contains(action)).toList();
+        if (additions.isEmpty() && own.isEmpty()) {
             return Promise.ready(new Done(false));
         }
-        return additions.isEmpty()
-                ? edit(table, change, editor -> additions.deferred().forEach(editor::apply))
+        boolean waits = open.filter(earlierOnes -> own.stream()
+                        .anyMatch(action -> earlierOnes.mustFollow(action) || earlierOnes.dropsPrimaryKey(action)))
+                .isPresent();
+        return additions.isEmpty() && !waits
+                ? edit(table, change, editor -> own.forEach(editor::apply))
                 : additions.link().flatMap(linked -> add(additions, change));
     }
 
@@ -260,19 +317,20 @@ public final class TableChanges {
             return List.of();
         }
         TableDescriptor started = additions.started(List.of());
-        TableEditor editor = editor(started.toBuilder()
-                .constraints(started.change().orElseThrow().added().stream()
-                        .reduce(
-                                started.constraints(),
-                                (all, one) -> all.with(one),
-                                (first, second) -> second))
+        // What the transaction has dropped is not published.
+        TableEditor editor = editor(open.map(own -> own.merge(started, List.of())).orElse(started));
+        editor.replace(editor.table().toBuilder()
+                .constraints(editor.table().constraints().withAll(editor.table().change().orElseThrow().added()))
                 .build());
+        boolean awaitsKey = open.isPresent() && started.change().orElseThrow().otherKey().isEmpty();
         KvSavepoint savepoint = transaction.savepoint();
         try {
             editor.publish(List.of());
             List<String> texts = new ArrayList<>();
             for (Action action : additions.deferred()) {
-                editor.apply(action);
+                if (!awaitsKey || !open.orElseThrow().dropsPrimaryKey(action)) {
+                    editor.apply(action);
+                }
                 texts.add(portable(action, editor.table()));
             }
             return texts;
@@ -299,10 +357,15 @@ public final class TableChanges {
     }
 
     private Outcome store(TableEditor editor, TableChange change) {
+        open.ifPresent(own -> editor.replace(own.merge(
+                editor.table(), change instanceof TableChange.Alter alter ? alter.actions() : List.of())));
         editor.store();
         TableDescriptor table = editor.table();
         if (table.change().isEmpty()) {
             return new Done(true);
+        }
+        if (open.isPresent()) {
+            return new AtCommit(table.id());
         }
         PendingChange pending = table.change().get();
         long jobId = jobs.map(port -> port.create(
@@ -333,6 +396,9 @@ public final class TableChanges {
     }
 
     private Promise<Unit> truncate(TableDescriptor table) {
+        if (table.change().isPresent()) {
+            throw OpenChange.refused("cannot perform TRUNCATE on \"" + table.name() + "\" which has a schema change in this transaction");
+        }
         TreeMap<Long, Long> newIds = new TreeMap<>();
         long nextId = table.nextIndexId();
         TableDescriptor.Builder emptied = table.next().primaryIndexId(nextId++);

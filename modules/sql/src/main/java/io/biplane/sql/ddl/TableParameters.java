@@ -35,13 +35,11 @@ import java.util.TreeMap;
  */
 @NullMarked
 final class TableParameters {
-    private static final String SCHEMA_LOCKED = "schema_locked";
-
     /** It has nothing to act on, because there are no changefeeds. */
     private static final String NO_CHANGEFEEDS = "ttl_disable_changefeed_replication";
 
     private static final List<String> NAMES = List.of(
-            SCHEMA_LOCKED,
+            SchemaLocks.PARAMETER,
             RowTtl.TTL,
             RowTtl.EXPIRE_AFTER,
             RowTtl.EXPRESSION,
@@ -119,7 +117,7 @@ final class TableParameters {
                     all.put(name, atLeast(1, parameter, settings));
                 case RowTtl.SELECT_RATE_LIMIT, RowTtl.DELETE_RATE_LIMIT ->
                     all.put(name, atLeast(0, parameter, settings));
-                case SCHEMA_LOCKED ->
+                case SchemaLocks.PARAMETER ->
                     all.compute(name, (_, _) -> isOn(parameter, settings) ? "true" : null);
                 default -> all.put(name, String.valueOf(isOn(parameter, settings)));
             }

@@ -118,6 +118,8 @@ public enum SqlState {
     UNDEFINED_FILE("58P01"),
     CONFIG_FILE_ERROR("F0000"),
     INTERNAL_ERROR("XX000"),
+    /** CockroachDB's own. */
+    COMMITTED_WITH_SCHEMA_CHANGE_FAILURE("XXA00"),
     /** The nearest replica cannot serve a bounded-staleness read. */
     UNSATISFIABLE_BOUNDED_STALENESS("XCUBS"),
     /** An error without a code of its own. Source: CockroachDB {@code pgcode.Uncategorized}. */

@@ -68,9 +68,6 @@ public enum Unsupported {
             "this field in an interval type", "Use INTERVAL, and date_trunc for its values."),
     EXTENSION(
             "the extension %s", "Leave it out: only uuid-ossp, pgcrypto and pg_trgm are accepted."),
-    CHANGE_IN_TRANSACTION(
-            "%s in a transaction that has not created the table",
-            "Run it outside a transaction, or SET autocommit_before_ddl = on."),
     ROUTINE("a user-defined function or procedure", "Write its statements in the application."),
     TRIGGER("a trigger", "Make its changes in the application, in the same transaction."),
     PARTITION("table partitioning", "Leave it out: tables are split into ranges automatically."),

@@ -1,5 +1,6 @@
 package io.biplane.sql.session;
 
+import java.util.function.Function;
 import io.biplane.base.async.Promise;
 import io.biplane.base.buggify.Buggify;
 import io.biplane.base.buggify.BuggifyPoint;
@@ -126,6 +127,36 @@ final class PlanSource {
                         : catalog(work)
                                 .flatMap(latest -> authorizer.check(
                                         changedCatalog.orElse(latest), latest, compiled)));
+    }
+
+    /**
+     * Plans within the open transaction, if there is one. A table that has changed since the
+     * transaction first used it keeps its leased version.
+     *
+     * @param planner plans by a given catalog, or by the server's
+     */
+    Promise<CompiledPlan> within(
+            TransactionScope transaction,
+            Function<Optional<CatalogSnapshot>, Promise<CompiledPlan>> planner) {
+        UsedTables used = transaction.usedTables();
+        if (transaction.changedCatalog().isPresent() || used.isEmpty()) {
+            return planner.apply(transaction.changedCatalog());
+        }
+        return Promise.of(() -> planner.apply(Optional.empty()))
+                .then(compiled -> check(!used.conflictsWith(compiled.plan().tables())))
+                .recover(SqlError.class, error -> {
+                    CatalogSnapshot newest = server.catalogCache().newestKnown();
+                    Optional<CatalogSnapshot> leased = used.leasedCatalog(newest);
+                    return leased.isEmpty()
+                            ? Promise.failed(error)
+                            : planner.apply(leased).then(compiled -> check(used.areUsedOrCurrent(compiled.plan().tables(), newest)));
+                });
+    }
+
+    private static void check(boolean isAsKnown) {
+        if (!isAsKnown) {
+            throw TransactionScope.restart(TransactionScope.SCHEMA_CHANGED).toException();
+        }
     }
 
     /** A plan that is there at once was made from the leased copy of the catalog. */

@@ -168,13 +168,13 @@ final class QueryRunner {
      */
     private Promise<StatementResult> inTransaction(Run run, int attempt) {
         PlanSource.Request request = run.request();
-        return plans.plan(request, transaction.changedCatalog(), run.work()).flatMap(compiled -> {
+        return plans.within(transaction, catalog -> plans.plan(request, catalog, run.work())).flatMap(compiled -> {
             PhysicalPlan plan = compiled.plan();
             TransactionScope.Open open =
                     transaction.open().orElseThrow(SqlSession.CLOSED::toException);
             PlanSource.checkColumns(request.described(), compiled.columns());
             checkMayRun(compiled, request.statement(), open.isReadOnly());
-            transaction.uses(plan.tables(), server.catalogCache().cached());
+            transaction.uses(plan.tables(), server.catalogCache().newestKnown());
             KvTransaction kv = new CountingTransaction(
                     attempt == 0
                             ? transaction.nextStatement(variables, compiled.locks())
@@ -478,6 +478,7 @@ final class QueryRunner {
         }
         server.catalogStore().guardConverting(kv, plan.tables());
         server.catalogStore().guardPartitioned(kv, plan.tables());
+        transaction.leases().read(plan.tables());
         if (plan.tables().size() > 1) {
             server.catalogStore().readBy(kv, plan.tables());
         }
@@ -549,7 +550,7 @@ final class QueryRunner {
     }
 
     private void checkMayRun(CompiledPlan compiled, Statement statement, boolean isReadOnly) {
-        compiled.restrictions().check(variables);
+        compiled.restrictions().check(variables, () -> transaction.open().isPresent() ? transaction.isolation() : view.settings().defaultIsolation());
         boolean isWrite = compiled.plan().isWrite();
         if (isReadOnly && (isWrite || !compiled.locks().isEmpty())) {
             String what = isWrite

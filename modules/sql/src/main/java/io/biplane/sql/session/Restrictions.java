@@ -1,5 +1,8 @@
 package io.biplane.sql.session;
 
+import java.util.function.Supplier;
+import io.biplane.sql.catalog.ColumnDescriptor;
+import io.biplane.sql.ast.Isolation;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.BoundStatement;
@@ -25,9 +28,11 @@ import java.util.regex.Pattern;
  * @param changedTwice a table that several parts of the statement change
  * @param locksAll whether it has a locking clause, and neither WHERE nor LIMIT
  * @param readsInternals whether it names an internal table that is not meant for production
+ * @param checksOtherFamily whether it updates a column under a CHECK that also reads a column family
+ *     which it does not write
  */
 @NullMarked
-record Restrictions(Optional<String> changedTwice, boolean locksAll, boolean readsInternals) {
+record Restrictions(Optional<String> changedTwice, boolean locksAll, boolean readsInternals, boolean checksOtherFamily) {
     private static final List<String> INTERNAL_SCHEMAS = List.of("crdb_internal", "system");
     private static final List<String> FOR_PRODUCTION =
             List.of("cluster_locks", "cluster_queries", "cluster_sessions");
@@ -47,7 +52,31 @@ record Restrictions(Optional<String> changedTwice, boolean locksAll, boolean rea
                         .map(TableDescriptor::name)
                         .findFirst(),
                 request.statement().statements().stream().anyMatch(Restrictions::locksAll),
-                named.stream().anyMatch(table -> isUnsafe(table, request)));
+                named.stream().anyMatch(table -> isUnsafe(table, request)),
+                changes.stream().anyMatch(Restrictions::checksOtherFamily));
+    }
+
+    private static boolean checksOtherFamily(BoundStatement.Change change) {
+        TableDescriptor table = change.table();
+        List<ColumnDescriptor> written = (switch (change) {
+                    case BoundStatement.Update update -> Optional.of(update.assigned());
+                    case BoundStatement.Insert insert -> insert.update().map(BoundStatement.ConflictUpdate::assigned);
+                    case BoundStatement.Delete _ -> Optional.<BoundStatement.Assigned>empty();
+                })
+                .stream()
+                .flatMap(assigned -> assigned.sets().stream())
+                .map(set -> table.column(set.ordinal()))
+                .toList();
+        return table.constraints().checks().stream()
+                .map(check -> check.columnIds().stream()
+                        .map(id -> table.ordinalOfId(id).orElseThrow())
+                        .filter(ordinal -> !table.isKeyColumn(ordinal))
+                        .map(table::column)
+                        .filter(column -> !column.isVirtual())
+                        .toList())
+                .filter(read -> read.stream().anyMatch(written::contains))
+                .flatMap(List::stream)
+                .anyMatch(read -> written.stream().noneMatch(column -> column.family().equals(read.family())));
     }
 
     private static boolean isPlainInsert(BoundStatement.Change change) {
@@ -79,7 +108,14 @@ record Restrictions(Optional<String> changedTwice, boolean locksAll, boolean rea
                                 .find());
     }
 
-    void check(SessionVariables variables) {
+    void check(SessionVariables variables, Supplier<Isolation> isolation) {
+        if (checksOtherFamily && isolation.get() == Isolation.READ_COMMITTED) {
+            throw SqlError.of(
+                            SqlState.FEATURE_NOT_SUPPORTED,
+                            "unimplemented: multi-column-family check constraints are not yet supported under read committed isolation")
+                    .hint("Put the columns of the CHECK in one family, or use SERIALIZABLE.")
+                    .toException();
+        }
         if (changedTwice.isPresent() && !variables.isOn(SessionVariables.MULTIPLE_MODIFICATIONS)) {
             throw SqlError.of(
                             SqlState.FEATURE_NOT_SUPPORTED,

@@ -1,5 +1,11 @@
 package io.biplane.sql.session;
 
+import io.biplane.sql.exec.CommitResult;
+import io.biplane.sql.parse.Unparser;
+import io.biplane.sql.ddl.OpenChange;
+import io.biplane.sql.ddl.SchemaLocks;
+import io.biplane.sql.ddl.CatalogStore;
+import io.biplane.sql.admin.TableRelease;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
@@ -68,7 +74,13 @@ final class SchemaRunner {
     /** Present while a CREATE TABLE AS runs. */
     private Optional<CopiedRows> copied = Optional.empty();
 
-    /** The tables that changes of regions have marked, until their transaction ends. */
+    /** Reports to {@link #replaced}. */
+    private final CatalogStore store;
+
+    /** Ids of the tables that have been changed or dropped since the last commit. */
+    private final TreeSet<Long> replaced = new TreeSet<>();
+
+    /** The tables that have been marked as unleasable, until their transaction ends. */
     private final List<QualifiedName> marked = new ArrayList<>();
 
     SchemaRunner(
@@ -80,6 +92,7 @@ final class SchemaRunner {
             StatementBounds bounds,
             Authorizer authorizer) {
         this.server = server;
+        this.store = server.catalogStore().reporting(replaced::add);
         this.connection = ports.kv();
         this.controlPlane = ports.controlPlane();
         this.transaction = transaction;
@@ -91,10 +104,10 @@ final class SchemaRunner {
     }
 
     private SchemaStatements statements() {
-        return new SchemaStatements(server.catalogStore(), transaction.madeTables());
+        return new SchemaStatements(store, transaction.madeTables());
     }
 
-    private SchemaSession session(Statement.Schema statement) {
+    private SchemaSession session() {
         return new SchemaSession(
                 variables.textSettings(),
                 new IntegerTypes(
@@ -105,13 +118,11 @@ final class SchemaRunner {
                 view.path(),
                 variables.isOn("sql_safe_updates"),
                 transaction.open().isEmpty(),
-                () -> bounds.cancellation().orCancelled(controlPlane.awaitLeases()),
-                names -> {
-                    if (statement instanceof ObjectStatement.AlterRegions) {
-                        marked.addAll(names);
-                    }
-                    return endLeasesOn(names);
-                },
+                new SchemaLocks(
+                        variables.has(SessionVariables.LOCKS_NEW_TABLES) && variables.isOn(SessionVariables.LOCKS_NEW_TABLES),
+                        server.environment().release().isAtLeast(SchemaLocks.UNLOCKS_SINCE) && controlPlane.unlocksSchema()),
+                () -> bounds.cancellation().orCancelled(controlPlane.awaitLeases(TableRelease.NONE)),
+                names -> endLeasesOn(names, mayHoldLocks()),
                 controlPlane.droppedData(),
                 regions(),
                 copied);
@@ -163,16 +174,6 @@ final class SchemaRunner {
                 : change(statement, open, work);
     }
 
-    /** Whether a transaction that may write is open, and has not created the tables to change. */
-    boolean needsOwnTransaction(TableChange change) {
-        return transaction.open().filter(open -> !open.isReadOnly()).isPresent()
-                && transaction
-                        .changedCatalog()
-                        .map(catalog -> TableChanges.targets(change, catalog, view.path()).stream()
-                                .anyMatch(table -> !transaction.madeTables().contains(table.id())))
-                        .orElse(true);
-    }
-
     /** A change that its transaction has buffered. */
     private record Buffered(String tag, TableChanges.Outcome outcome) {}
 
@@ -186,16 +187,90 @@ final class SchemaRunner {
                 return attempt(statement, number, work);
             }));
         }
+        transaction.beginSchemaChange();
         KvTransaction kv = new CountingTransaction(
                 transaction.nextStatement(variables), bounds.resources(work));
         return authorized(statements(), statement, kv)
-                .flatMap(buffered -> buffered.outcome() instanceof TableChanges.Pending pending
-                        ? changer(pending, Optional.of(kv)).run().map(done -> buffered)
-                        : Promise.ready(buffered))
+                .flatMap(buffered -> switch (buffered.outcome()) {
+                    case TableChanges.Pending pending -> changer(pending, Optional.of(kv)).run().map(_ -> buffered);
+                    // Its snapshot will never show the end of that change.
+                    case TableChanges.Blocked blocked ->
+                        waitBehind(blocked).<Buffered>flatMap(_ -> Promise.failed(
+                                TransactionScope.restart("another schema change of the table is in progress")));
+                    case TableChanges.Done _, TableChanges.AtCommit _ -> Promise.ready(buffered);
+                })
                 .flatMap(buffered -> statements().catalog(kv).map(catalog -> {
                     transaction.catalogChanged(catalog, isReplacing(statement, buffered));
+                    if (buffered.outcome() instanceof TableChanges.AtCommit(long tableId)) {
+                        transaction.leavesForJob(tableId, Unparser.unparse(statement));
+                    }
                     return StatementResult.done(buffered.tag(), work);
                 }));
+    }
+
+    /** Commits the open transaction, which has changed the catalog, and waits for its jobs. */
+    Promise<Unit> commit(KvTransaction kv) {
+        boolean hasReplaced = transaction.hasReplaced();
+        CatalogSnapshot catalog = transaction.changedCatalog().orElseThrow();
+        SortedMap<Long, String> statements = transaction.statementsForJobs();
+        List<QualifiedName> names = transaction.possiblyReusedNames();
+        Promise<List<TableChanges.Pending>> prepared = (names.isEmpty() ? Promise.done() : endLeasesOn(names, mayHoldLocks()))
+                .map(_ -> createJobs(kv, catalog, statements))
+                .recover(SqlError.class, error -> {
+                    kv.rollback();
+                    return Promise.failed(error);
+                });
+        return unmarkAfter(prepared.flatMap(jobs -> bounds.awaitChange(
+                SCHEMA_CHANGE,
+                commitChange(kv).flatMap(tables -> completeAll(jobs).andThen(() -> controlPlane.tellOfTables(hasReplaced, tables))))));
+    }
+
+    private List<TableChanges.Pending> createJobs(
+            KvTransaction kv, CatalogSnapshot catalog, SortedMap<Long, String> statements) {
+        List<TableChanges.Pending> created = new ArrayList<>();
+        statements.forEach((id, description) -> catalog.table(id)
+                .filter(table -> table.change().isPresent())
+                .ifPresent(table -> {
+                    OpenChange.checkComplete(table);
+                    boolean isPublished = !table.change().orElseThrow().isAdding();
+                    long jobId = controlPlane.schemaJobs()
+                            .map(jobs -> jobs.create(kv, id, description, isPublished))
+                            .orElse(0L);
+                    SchemaChanger.reassign(store, kv, table, jobId);
+                    created.add(new TableChanges.Pending(id, jobId, isPublished));
+                }));
+        return created;
+    }
+
+    /**
+     * Waits for all jobs of a transaction, also after one has failed. Source: CockroachDB "Online
+     * Schema Changes", known limitations.
+     */
+    private Promise<Unit> completeAll(List<TableChanges.Pending> jobs) {
+        List<SqlError> failures = new ArrayList<>();
+        return Async.each(jobs, job -> complete(job).recover(SqlError.class, error -> {
+                    failures.add(error);
+                    return Promise.done();
+                }))
+                .then(_ -> failures.stream().findFirst().ifPresent(error -> {
+                    throw SqlError.of(
+                                    SqlState.COMMITTED_WITH_SCHEMA_CHANGE_FAILURE,
+                                    "transaction committed but schema change aborted with error: (" + error.code() + "): " + error.message())
+                            .hint("Some of the non-DDL statements may have committed successfully, but some of the DDL statement(s) failed.")
+                            .toException();
+                }));
+    }
+
+    /** Commits, and returns the tables whose old versions are to be waited for. */
+    private Promise<TableRelease> commitChange(KvTransaction kv) {
+        TableRelease tables = TableRelease.of(replaced);
+        replaced.clear();
+        return commitCatalog(kv).map(_ -> tables);
+    }
+
+    /** Then a transaction that it waited for could be waiting for it in turn. */
+    private boolean mayHoldLocks() {
+        return transaction.open().isPresent() && transaction.hasQueried();
     }
 
     private static boolean isReplacing(Statement.Schema statement, Buffered buffered) {
@@ -221,7 +296,7 @@ final class SchemaRunner {
                         return buffer(statements, statement, kv);
                     }
                     new PrivilegeChanges(new GrantTargets(catalog, view.path(), users), user)
-                            .run(change, server.catalogStore(), kv);
+                            .run(change, store, kv);
                     return Promise.ready(new Buffered(change.tag(), new TableChanges.Done(true)));
                 }));
     }
@@ -230,7 +305,7 @@ final class SchemaRunner {
             SchemaStatements statements, Statement.Schema statement, KvTransaction kv) {
         if (!(statement instanceof TableChange change)) {
             return statements
-                    .change(statement, kv, session(statement))
+                    .change(statement, kv, session())
                     .map(tag -> new Buffered(tag, new TableChanges.Done(true)));
         }
         Optional<SchemaJobs> jobs =
@@ -239,9 +314,9 @@ final class SchemaRunner {
                 .catalog(kv)
                 .then(catalog -> view.worksOn(List.of(), Optional.of(catalog)))
                 .flatMap(catalog -> new TableChanges(
-                                server.catalogStore(),
+                                store,
                                 kv,
-                                session(statement),
+                                session(),
                                 catalog,
                                 jobs,
                                 transaction.madeTables())
@@ -253,7 +328,7 @@ final class SchemaRunner {
             Statement.Schema statement, int number, WorkCounters work) {
         KvTransaction kv = new CountingTransaction(
                 connection.begin(TxnOptions.implicit(false, number)), bounds.resources(work));
-        SchemaStatements statements = new SchemaStatements(server.catalogStore(), new TreeSet<>());
+        SchemaStatements statements = new SchemaStatements(store, new TreeSet<>());
         Promise<Buffered> running = Promise.of(() -> authorized(statements, statement, kv))
                 .recover(SqlError.class, error -> {
                     kv.rollback();
@@ -264,15 +339,11 @@ final class SchemaRunner {
                 kv.rollback();
                 return waitBehind(blocked).andThen(() -> attempt(statement, number, work));
             }
-            Promise<Unit> published = commit(kv)
-                    .then(_ -> {
-                        if (statement instanceof ObjectStatement.AlterRegions) {
-                            marked.clear();
-                        }
-                    })
-                    .andThen(() -> buffered.outcome() instanceof TableChanges.Pending pending
+            Promise<Unit> published = commitChange(kv)
+                    .then(_ -> marked.clear())
+                    .flatMap(tables -> buffered.outcome() instanceof TableChanges.Pending pending
                             ? complete(pending)
-                            : controlPlane.tellOfTables(isReplacing(statement, buffered)))
+                            : controlPlane.tellOfTables(isReplacing(statement, buffered), tables))
                     .andThen(() -> scheduleTtl(statement));
             return bounds.awaitChange(SCHEMA_CHANGE, published)
                     .map(_ -> StatementResult.done(buffered.tag(), work));
@@ -341,18 +412,20 @@ final class SchemaRunner {
                 Evaluators.create(),
                 view);
         return new SchemaChanger(
-                server.catalogStore(),
+                store,
                 new SessionChangeHost(connection, controlPlane, open, eval, pending.isPublished()),
                 pending.tableId(),
                 pending.jobId());
     }
 
-    private Promise<?> commit(KvTransaction kv) {
+    private Promise<?> commitCatalog(KvTransaction kv) {
         return kv.commit().then(result -> {
+            if (result instanceof CommitResult.Committed || result instanceof CommitResult.GuardFailed) {
+                server.catalogCache().invalidate();
+            }
             TransactionScope.error(result).ifPresent(error -> {
                 throw error.toException();
             });
-            server.catalogCache().invalidate();
         });
     }
 
@@ -360,15 +433,22 @@ final class SchemaRunner {
      * Precedes a commit that gives these names to new tables. A server with a lease on an old table
      * of such a name would acknowledge writes to it while other servers show the new one. So the
      * old tables are marked, and every server has to read that or lose its lease.
+     *
+     * @param isForced whether open transactions lose their leases, instead of being waited for
      */
-    Promise<Unit> endLeasesOn(List<QualifiedName> names) {
+    private Promise<Unit> endLeasesOn(List<QualifiedName> names, boolean isForced) {
         return bounds.cancellation()
-                .orCancelled(retried(number -> markUnleasable(names, number))
-                        .flatMap(any -> any ? controlPlane.awaitLeases() : Promise.done()));
+                .orCancelled(retried(number -> markUnleasable(names, number)).flatMap(ids -> {
+                    if (ids.isEmpty()) {
+                        return Promise.done();
+                    }
+                    marked.addAll(names);
+                    return controlPlane.awaitLeases(new TableRelease(ids, isForced));
+                }));
     }
 
     /**
-     * Follows the end of a transaction. If its change of regions has not committed, every statement
+     * Follows the end of a transaction. If its change has not committed, every statement
      * on those tables would go on reading their descriptors, perhaps in another region.
      */
     <T> Promise<T> unmarkAfter(Promise<T> end) {
@@ -386,15 +466,15 @@ final class SchemaRunner {
         return bounds.cancellation()
                 .orCancelled(retried(number -> {
                     KvTransaction kv = connection.begin(TxnOptions.implicit(false, number));
-                    return commitAfter(server.catalogStore().makeLeasable(kv, names), kv);
+                    return commitAfter(store.makeLeasable(kv, names), kv);
                 }))
                 .unit()
                 .recover(SqlError.class, _ -> Promise.done());
     }
 
-    private Promise<Boolean> markUnleasable(List<QualifiedName> names, int number) {
+    private Promise<List<Long>> markUnleasable(List<QualifiedName> names, int number) {
         KvTransaction kv = connection.begin(TxnOptions.implicit(false, number));
-        return commitAfter(server.catalogStore().markUnleasable(kv, names), kv);
+        return commitAfter(store.markUnleasable(kv, names), kv);
     }
 
     /** Commits once {@code change} is buffered, or rolls back if that fails. */
@@ -403,7 +483,7 @@ final class SchemaRunner {
                     kv.rollback();
                     return Promise.failed(error);
                 })
-                .flatMap(value -> commit(kv).map(stored -> value));
+                .flatMap(value -> commitCatalog(kv).map(stored -> value));
     }
 
     /** @param attempt receives the number of earlier attempts */

@@ -1,5 +1,6 @@
 package io.biplane.sql.session;
 
+import io.biplane.sql.admin.TableRelease;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
@@ -83,8 +84,8 @@ final class SessionChangeHost implements ChangeHost {
     }
 
     @Override
-    public Promise<Unit> awaitLeases() {
-        return open.isPresent() ? Promise.done() : controlPlane.awaitLeases();
+    public Promise<Unit> awaitLeases(TableRelease tables) {
+        return open.isPresent() ? Promise.done() : controlPlane.awaitLeases(tables);
     }
 
     @Override

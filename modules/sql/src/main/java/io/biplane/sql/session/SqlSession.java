@@ -62,6 +62,12 @@ public final class SqlSession {
      */
     private static final int INJECTED_RESTARTS = 3;
 
+    /** The first release with {@code create_table_with_schema_locked}. */
+    private static final ClusterVersion MAY_LOCK_NEW_TABLES = new ClusterVersion(25, 3);
+
+    /** From this release on, it is on by default. */
+    private static final ClusterVersion LOCKS_NEW_TABLES = new ClusterVersion(26, 1);
+
     /** From this release on, {@code autocommit_before_ddl} is on by default. */
     private static final ClusterVersion AUTOCOMMITS_DDL = new ClusterVersion(25, 1);
 
@@ -72,7 +78,7 @@ public final class SqlSession {
     private final SessionVariables variables;
     private final SettingStatements settings;
     private final SessionContext view;
-    private final TransactionScope transaction = new TransactionScope();
+    private final TransactionScope transaction;
     private final PreparedStatements prepared = new PreparedStatements();
     private final ControlPlane controlPlane;
     private final StatementRunner runner;
@@ -106,6 +112,7 @@ public final class SqlSession {
 
     SqlSession(TenantSql server, String user, SessionPorts ports) {
         this.server = server;
+        this.transaction = new TransactionScope(ports.leases());
         this.variables = new SessionVariables(server.tenant(), user);
         server.environment().roles().stream()
                 .filter(role -> role.name().equals(user))
@@ -126,6 +133,11 @@ public final class SqlSession {
         }
         if (!server.environment().release().isAtLeast(AUTOCOMMITS_DDL)) {
             variables.keepDdlInTransactions();
+        }
+        if (server.environment().release().isAtLeast(LOCKS_NEW_TABLES)) {
+            variables.setDefault(new Name(SessionVariables.LOCKS_NEW_TABLES, 0), "on");
+        } else if (!server.environment().release().isAtLeast(MAY_LOCK_NEW_TABLES)) {
+            variables.remove(SessionVariables.LOCKS_NEW_TABLES);
         }
         this.deadline = new TransactionDeadline(transaction, variables, server.environment());
         variables.nodeId(server.environment().nodeId());
@@ -498,6 +510,7 @@ public final class SqlSession {
                 .then(result -> {
                     isBusy = false;
                     bounds.end();
+                    transaction.statementEnded();
                     settings.statementEnded();
                     if (transaction.state() == SessionState.IDLE) {
                         view.cursors()
@@ -601,7 +614,7 @@ public final class SqlSession {
             case Statement.Schema change
             when isDdl(change) -> {
                 injectRetryError();
-                yield commitBefore(change, work)
+                yield commitBefore(work)
                         .flatMap(isAlone -> logged(current, isAlone, parameters, work));
             }
             case JobStatement _, StatusStatement.AlterNodes _ ->
@@ -767,27 +780,16 @@ public final class SqlSession {
 
     /**
      * Commits the open transaction if the schema change must run alone, and returns whether it
-     * must. The COMMIT that follows only warns. A change of an existing table never joins a
-     * transaction, also not in releases where it would. Source: CockroachDB
-     * "autocommit_before_ddl".
+     * must. The COMMIT that follows only warns. Source: CockroachDB "autocommit_before_ddl".
      */
-    private Promise<Boolean> commitBefore(Statement.Schema change, WorkCounters work) {
-        boolean isAutomatic = variables.isOn(SessionVariables.AUTOCOMMIT_BEFORE_DDL);
-        if (!isAutomatic && !(change instanceof TableChange)) {
+    private Promise<Boolean> commitBefore(WorkCounters work) {
+        if (!variables.isOn(SessionVariables.AUTOCOMMIT_BEFORE_DDL)) {
             return Promise.ready(false);
         }
         transaction.endIfUntouched();
         if (transaction.open().filter(open -> !open.isReadOnly()).isEmpty()) {
             isRepeatable = false;
             return Promise.ready(true);
-        }
-        if (!isAutomatic && change instanceof TableChange existing) {
-            if (!runner.needsOwnTransaction(existing)) {
-                return Promise.ready(false);
-            }
-            if (variables.forbidsAutocommit()) {
-                throw Unsupported.CHANGE_IN_TRANSACTION.at(0, existing.tag()).toException();
-            }
         }
         notices.add(
                 new Notice(
@@ -796,6 +798,7 @@ public final class SqlSession {
                                 SqlState.SUCCESSFUL_COMPLETION,
                                 "auto-committing transaction before processing DDL due to autocommit_before_ddl setting")));
         return commit(work).map(committed -> {
+            transaction.statementEnded();
             settings.statementEnded();
             view.cursors().transactionEnded(true);
             isRepeatable = false;

@@ -1,5 +1,6 @@
 package io.biplane.sql.session;
 
+import java.util.function.Function;
 import io.biplane.base.async.Promise;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Timestamp;
@@ -183,22 +184,21 @@ final class StatementRunner {
 
     /** The plan of a statement that is not run, by the descriptors of the time that it reads. */
     private Promise<CompiledPlan> plan(PlanSource.Request request, WorkCounters work) {
-        return ownCatalog(request, work).flatMap(catalog -> plans.plan(request, catalog, work));
+        return planned(request, work, catalog -> plans.plan(request, catalog, work));
     }
 
     /**
      * The same for a description, which needs no privilege: COPY FROM learns its columns by one.
      */
     private Promise<CompiledPlan> unchecked(PlanSource.Request request, WorkCounters work) {
-        return ownCatalog(request, work)
-                .flatMap(catalog -> plans.unchecked(request, catalog, work));
+        return planned(request, work, catalog -> plans.unchecked(request, catalog, work));
     }
 
-    private Promise<Optional<CatalogSnapshot>> ownCatalog(
-            PlanSource.Request request, WorkCounters work) {
+    private Promise<CompiledPlan> planned(
+            PlanSource.Request request, WorkCounters work, Function<Optional<CatalogSnapshot>, Promise<CompiledPlan>> planner) {
         return past.ownTime(request.statement())
-                .map(at -> past.begin(at, work).map(then -> Optional.of(then.catalog())))
-                .orElseGet(() -> Promise.ready(transaction.changedCatalog()));
+                .map(at -> past.begin(at, work).flatMap(then -> planner.apply(Optional.of(then.catalog()))))
+                .orElseGet(() -> plans.within(transaction, planner));
     }
 
     /**
@@ -360,10 +360,6 @@ final class StatementRunner {
         return StatementResult.done("BEGIN", work);
     }
 
-    boolean needsOwnTransaction(TableChange change) {
-        return schema.needsOwnTransaction(change);
-    }
-
     /** Fails with 3D000 unless a database of that name exists. */
     Promise<DatabaseDescriptor> database(Name name, WorkCounters work) {
         return schema.lookUp(catalog -> TableNames.database(catalog, name), work);
@@ -403,26 +399,16 @@ final class StatementRunner {
 
     /** Commits the open transaction without leaving it. */
     Promise<StatementResult> commitOpen(WorkCounters work) {
-        boolean hasChangedCatalog = transaction.hasChangedCatalog();
-        boolean hasReplaced = transaction.hasReplaced();
-        List<QualifiedName> names = transaction.possiblyReusedNames();
         KvTransaction kv = transaction.nextStatement(variables);
         transaction.commitBegins();
-        if (names.isEmpty()) {
-            return commit(kv, hasChangedCatalog, hasReplaced, work);
-        }
-        return schema.endLeasesOn(names)
-                .recover(SqlError.class, error -> {
-                    kv.rollback();
-                    return Promise.failed(error);
-                })
-                .flatMap(ended -> commit(kv, hasChangedCatalog, hasReplaced, work));
+        return transaction.hasChangedCatalog()
+                ? schema.commit(kv).map(_ -> StatementResult.done("COMMIT", work))
+                : transaction.await(kv, commit(kv, work), bounds.cancellation());
     }
 
-    private Promise<StatementResult> commit(
-            KvTransaction kv, boolean hasChangedCatalog, boolean hasReplaced, WorkCounters work) {
-        Promise<StatementResult> committed = kv.commit().map(result -> {
-            if (hasChangedCatalog || result instanceof CommitResult.GuardFailed) {
+    private Promise<StatementResult> commit(KvTransaction kv, WorkCounters work) {
+        return kv.commit().map(result -> {
+            if (result instanceof CommitResult.GuardFailed) {
                 server.catalogCache().invalidate();
             }
             TransactionScope.error(result).ifPresent(error -> {
@@ -430,12 +416,6 @@ final class StatementRunner {
             });
             return StatementResult.done("COMMIT", work);
         });
-        return hasChangedCatalog
-                ? schema.unmarkAfter(bounds.awaitChange(
-                        SchemaRunner.SCHEMA_CHANGE,
-                        committed.flatMap(
-                                done -> controlPlane.tellOfTables(hasReplaced).map(told -> done))))
-                : transaction.await(kv, committed, bounds.cancellation());
     }
 
     Promise<StatementResult> rollback(WorkCounters work) {

@@ -1,5 +1,7 @@
 package io.biplane.sql.session;
 
+import java.util.SortedMap;
+import io.biplane.sql.admin.TableLeases;
 import io.biplane.base.async.Promise;
 import io.biplane.sql.ast.Isolation;
 import io.biplane.sql.catalog.CatalogSnapshot;
@@ -41,8 +43,11 @@ final class TransactionScope {
      */
     record Open(KvTransaction kv, boolean isReadOnly, long startMicros, boolean isOfBatch) {}
 
-    /** @param hasReplaced whether more has happened than that tables were made */
-    record Changed(CatalogSnapshot catalog, boolean hasReplaced) {}
+    /**
+     * @param hasReplaced whether more has happened than that tables were made
+     * @param statements by table id, those that have left work for a job
+     */
+    record Changed(CatalogSnapshot catalog, boolean hasReplaced, SortedMap<Long, String> statements) {}
 
     /** What ROLLBACK TO restores here. */
     record Mark(
@@ -82,63 +87,31 @@ final class TransactionScope {
     private int restartCount;
 
     private final Set<Long> madeTables = new TreeSet<>();
-    private final KnownTables knownTables = new KnownTables();
+    private final TableLeases leases;
+    private final UsedTables usedTables;
+
+    /** Also true after a query of no table. */
+    private boolean hasQueried;
+
     private final ReadTables readTables = new ReadTables();
 
-    /** The tables that the server knew when the first was used, and those used since. */
-    private static final class KnownTables {
-        /** By database id and name. */
-        private final Map<String, TableDescriptor> used = new TreeMap<>();
-        /** Empty if the server has not kept the catalog by which the first was planned. */
-        private Optional<CatalogSnapshot> atFirst = Optional.empty();
+    TransactionScope(TableLeases leases) {
+        this.leases = leases;
+        this.usedTables = new UsedTables(leases);
+    }
 
-        /** Also true behind a query of no table. */
-        private boolean hasQueried;
+    UsedTables usedTables() {
+        return usedTables;
+    }
 
-        boolean areAsKnown(List<TableDescriptor> tables, Optional<CatalogSnapshot> catalog) {
-            boolean isFirst = used.isEmpty();
-            if (isFirst) {
-                atFirst = catalog.filter(all -> tables.stream().allMatch(all::isCurrent));
-            }
-            for (TableDescriptor table : tables) {
-                if (table.isSystem()) {
-                    continue;
-                }
-                TableDescriptor known = used.putIfAbsent(
-                        table.databaseId() + "." + table.info().schema() + "." + table.name(),
-                        table);
-                boolean isAsKnown = known == null
-                        ? isFirst || wasSoAtFirst(table)
-                        : known.id() == table.id() && known.version() == table.version();
-                if (!isAsKnown) {
-                    return false;
-                }
-            }
-            return true;
-        }
+    TableLeases leases() {
+        return leases;
+    }
 
-        /** A row must not be older than its table. */
-        boolean wereAllThereAtFirst() {
-            return used.values().stream()
-                    .allMatch(table ->
-                            atFirst.flatMap(all -> all.table(table.id())).isPresent());
-        }
-
-        /**
-         * One that was made since is read as it was then, unless by an index. A database made since
-         * may have replaced one.
-         */
-        private boolean wasSoAtFirst(TableDescriptor table) {
-            return atFirst.filter(all -> all.database(table.databaseId()).isPresent())
-                    .filter(all -> all.table(table.id()).isPresent()
-                                    || all.table(
-                                                    table.databaseId(),
-                                                    table.info().schema(),
-                                                    table.name())
-                                            .isPresent()
-                            ? all.isCurrent(table)
-                            : table.indexes().isEmpty())
-                    .isPresent();
+    /** Follows each statement. A transaction that cannot go on needs no leases. */
+    void statementEnded() {
+        if (kvState != KvState.OPEN) {
+            leases.release();
         }
     }
 
@@ -153,10 +126,10 @@ final class TransactionScope {
      *
      * @param catalog what the server knows now
      */
-    void uses(List<TableDescriptor> tables, Optional<CatalogSnapshot> catalog) {
-        knownTables.hasQueried = true;
+    void uses(List<TableDescriptor> tables, CatalogSnapshot catalog) {
+        hasQueried = true;
         // One that has changed the catalog has read it at its own instant.
-        if (changedCatalog().isEmpty() && !knownTables.areAsKnown(tables, catalog)) {
+        if (changedCatalog().isEmpty() && !usedTables.add(tables, catalog, isolation == Isolation.SERIALIZABLE)) {
             throw restart(SCHEMA_CHANGED).toException();
         }
     }
@@ -202,9 +175,13 @@ final class TransactionScope {
         return past;
     }
 
+    boolean hasQueried() {
+        return hasQueried;
+    }
+
     /** Whether the transaction has run a query or a schema change. */
     boolean hasRunStatements() {
-        return knownTables.hasQueried || changed.isPresent();
+        return hasQueried || changed.isPresent();
     }
 
     /** Fails with 25001 if the transaction's time can no longer be chosen. */
@@ -243,7 +220,33 @@ final class TransactionScope {
     }
 
     void catalogChanged(CatalogSnapshot catalog, boolean isReplacing) {
-        changed = Optional.of(new Changed(catalog, isReplacing || hasReplaced()));
+        changed = Optional.of(new Changed(catalog, isReplacing || hasReplaced(), statementsForJobs()));
+    }
+
+    /** Follows {@link #catalogChanged} if the statement needs a job after the commit. */
+    void leavesForJob(long tableId, String statement) {
+        changed.orElseThrow().statements().merge(tableId, statement, (earlier, next) -> earlier + "; " + next);
+    }
+
+    /** A copy of {@link Changed#statements}. */
+    SortedMap<Long, String> statementsForJobs() {
+        return changed.map(change -> new TreeMap<>(change.statements())).orElseGet(TreeMap::new);
+    }
+
+    /**
+     * Precedes a schema change within the transaction. That reads the catalog, and so conflicts with
+     * every other change; its leases would only make it wait for itself. Source of the refusal:
+     * CockroachDB "Read Committed Transactions", known limitations.
+     */
+    void beginSchemaChange() {
+        if (isolation() == Isolation.READ_COMMITTED && readTables.hasWritten()) {
+            throw SqlError.of(
+                            SqlState.FEATURE_NOT_SUPPORTED,
+                            "to use multi-statement transactions involving a schema change under weak isolation levels, enable the autocommit_before_ddl setting")
+                    .hint("Or run the transaction as SERIALIZABLE.")
+                    .toException();
+        }
+        leases.release();
     }
 
     void begin(Open transaction, Isolation level, TxnPriority rank) {
@@ -299,7 +302,7 @@ final class TransactionScope {
         Isolation level = changedCatalog().isEmpty() ? isolation : Isolation.SERIALIZABLE;
         kv.setLockTimeout(variables.lockTimeoutNanos());
         kv.setRules(variables
-                .rules(level, false, changed.isEmpty() && knownTables.wereAllThereAtFirst())
+                .rules(level, false, changed.isEmpty() && usedTables.wereAllThereAtFirst())
                 .forStatement(locks));
         if (level == Isolation.READ_COMMITTED) {
             kv.newSnapshot();
@@ -336,6 +339,7 @@ final class TransactionScope {
     void beginAgain(KvConnection connection) {
         Open old = open.orElseThrow();
         restartCount++;
+        leases.release();
         forgetTables();
         if (past.isPresent() && kvState == KvState.OPEN) {
             return; // Its time is fixed, and it has nothing to undo.
@@ -370,6 +374,9 @@ final class TransactionScope {
 
     /** From here on a commit is responsible for ending the key-value transaction. */
     void commitBegins() {
+        if (open.isEmpty()) {
+            leases.release();
+        }
         implicit = Optional.empty();
         kvState = KvState.ENDED;
     }
@@ -393,7 +400,7 @@ final class TransactionScope {
      * set variables or computed, and forbids no writes.
      */
     void endIfUntouched() {
-        boolean isUntouched = changed.isEmpty() && knownTables.used.isEmpty();
+        boolean isUntouched = changed.isEmpty() && usedTables.isEmpty();
         if (isUntouched && open.filter(of -> of.isOfBatch() && !of.isReadOnly()).isPresent()) {
             rollback();
         }
@@ -416,7 +423,7 @@ final class TransactionScope {
                     position);
         }
         if (!isReadOnly
-                && knownTables.hasQueried
+                && hasQueried
                 && open.filter(Open::isReadOnly).isPresent()) {
             throw new SqlException(
                     SqlState.ACTIVE_TRANSACTION,
@@ -441,8 +448,8 @@ final class TransactionScope {
         changed = Optional.empty();
         madeTables.clear();
         readTables.clear();
-        knownTables.used.clear();
-        knownTables.hasQueried = false;
+        usedTables.clear();
+        hasQueried = false;
     }
 
     /**
@@ -477,6 +484,7 @@ final class TransactionScope {
     }
 
     void close() {
+        leases.release();
         endImplicit();
         rollback();
         state = SessionState.CLOSED;

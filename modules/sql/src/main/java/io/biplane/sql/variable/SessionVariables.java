@@ -1,5 +1,6 @@
 package io.biplane.sql.variable;
 
+import java.util.TreeSet;
 import io.biplane.sql.admin.TenantIdentity;
 import io.biplane.sql.ast.Isolation;
 import io.biplane.sql.ast.Query.Name;
@@ -58,6 +59,8 @@ public final class SessionVariables {
     /** Whether a schema change first commits the open transaction. */
     public static final String AUTOCOMMIT_BEFORE_DDL = "autocommit_before_ddl";
 
+    public static final String LOCKS_NEW_TABLES = "create_table_with_schema_locked";
+
     /** Whether several parts of one statement may change the same table. */
     public static final String MULTIPLE_MODIFICATIONS = "enable_multiple_modifications_of_table";
 
@@ -110,7 +113,7 @@ public final class SessionVariables {
     private final TreeMap<String, String> values = new TreeMap<>();
     private Used used;
     private boolean areWritesForbidden;
-    private boolean isAutocommitChosen;
+    private final TreeSet<String> absent = new TreeSet<>();
     /** Of the open transaction, oldest first. */
     private final List<Local> locals = new ArrayList<>();
 
@@ -142,6 +145,7 @@ public final class SessionVariables {
                 "client_min_messages|notice|WORD|debug5,debug4,debug3,debug2,debug1,log,notice,warning,error",
                 "copy_from_atomic_enabled|on|BOOLEAN",
                 "crdb_version||READ_ONLY",
+                "create_table_with_schema_locked|off|BOOLEAN",
                 "database|defaultdb|TEXT",
                 "datestyle|ISO, MDY|DATE_STYLE",
                 "default_int_size|8|WORD|4,8",
@@ -208,6 +212,7 @@ public final class SessionVariables {
     }
 
     public String value(Name name) {
+        checkExists(name);
         String value = values.get(name.text().toLowerCase(Locale.ROOT));
         return value == null ? variable(name).initialValue() : value;
     }
@@ -292,15 +297,26 @@ public final class SessionVariables {
         return used.usesFollowerReads();
     }
 
+    /** Removes a variable that the release does not have. */
+    public void remove(String name) {
+        values.remove(name);
+        absent.add(name);
+    }
+
+    public boolean has(String name) {
+        return !absent.contains(name);
+    }
+
+    private void checkExists(Name name) {
+        if (!has(key(name))) {
+            throw unknown(name);
+        }
+    }
+
     /** Gives {@link #AUTOCOMMIT_BEFORE_DDL} the default of releases before 25.1. */
     public void keepDdlInTransactions() {
         values.put(AUTOCOMMIT_BEFORE_DDL, "off");
         defaults.put(AUTOCOMMIT_BEFORE_DDL, "off");
-    }
-
-    /** Whether the client, and not the release, has turned {@link #AUTOCOMMIT_BEFORE_DDL} off. */
-    public boolean forbidsAutocommit() {
-        return isAutocommitChosen && !isOn(AUTOCOMMIT_BEFORE_DDL);
     }
 
     /** How long each wait for a lock may take, 0 for ever. */
@@ -374,6 +390,7 @@ public final class SessionVariables {
         documented.putAll(UnusedVariables.IGNORED);
         documented.putAll(UnusedVariables.FIXED);
         documented.putAll(KNOWN);
+        documented.keySet().removeAll(absent);
         documented.forEach((name, variable) -> {
             boolean isReadOnly = variable.type() == VariableType.READ_ONLY;
             all.add(new SessionFacts.Variable(
@@ -399,9 +416,7 @@ public final class SessionVariables {
     }
 
     public void reset(Name name, Scope scope) {
-        boolean wasChosen = isAutocommitChosen;
         set(name, defaults.getOrDefault(key(name), variable(name).initialValue()), scope);
-        isAutocommitChosen = wasChosen;
     }
 
     /** Everything that can be set, except the role, is as it was in the beginning. */
@@ -446,6 +461,7 @@ public final class SessionVariables {
     }
 
     public void set(Name name, String value, Scope scope) {
+        checkExists(name);
         if (key(name).equals(RESULTS_BUFFER)) {
             throw SqlError.of(
                             SqlState.CANT_CHANGE_RUNTIME_PARAM,
@@ -466,7 +482,6 @@ public final class SessionVariables {
             locals.replaceAll(local -> local.key().equals(key) ? new Local(key, kept) : local);
         }
         values.put(key, kept);
-        isAutocommitChosen |= key.equals(AUTOCOMMIT_BEFORE_DDL);
         used = used(text());
     }
 

@@ -73,7 +73,6 @@ final class UnusedVariables {
 
     /** These would change results or locking, and take only their initial value. */
     static final SortedMap<String, Variable> FIXED = Variable.parse("""
-            create_table_with_schema_locked|off|BOOLEAN
             disallow_full_table_scans|off|BOOLEAN
             enable_auto_rehoming|off|BOOLEAN
             enable_implicit_select_for_update|on|BOOLEAN

@@ -119,6 +119,7 @@ class OnlineChangeTest {
     @Test
     void when_aTransactionChangesAnExistingTable_then_itIsCommittedFirst() {
         run("CREATE TABLE t (k INT8 PRIMARY KEY)");
+        run("SET autocommit_before_ddl = on");
         run("BEGIN");
         run("SET application_name = 'kept'");
         run("INSERT INTO t VALUES (1), (2)");
@@ -135,19 +136,6 @@ class OnlineChangeTest {
         assertThat(session.variable("application_name")).isEqualTo("kept");
         assertThat(run("COMMIT").commandTag()).isEqualTo("COMMIT");
         assertThat(run("SELECT * FROM t").rows()).containsExactly(Row.of(1L), Row.of(2L));
-    }
-
-    @Test
-    void when_autocommitIsOff_then_theChangeIsRefusedAndNothingCommits() {
-        run("CREATE TABLE t (k INT8 PRIMARY KEY)");
-        run("SET autocommit_before_ddl = off");
-        run("BEGIN");
-        run("INSERT INTO t VALUES (1)");
-
-        assertThat(code(server.run(session, "TRUNCATE t"))).isEqualTo("0A000");
-
-        assertThat(run("COMMIT").commandTag()).isEqualTo("ROLLBACK");
-        assertThat(run("SELECT * FROM t").rows()).isEmpty();
     }
 
     @ParameterizedTest

@@ -96,7 +96,13 @@ class TransactionBordersTest {
             })
     void indexes_of_a_table_that_others_know_do_not_change_in_one_step(String change) {
         run(session, "SET autocommit_before_ddl = off");
-        assertThat(run(session, "BEGIN; " + change)).contains(SqlState.FEATURE_NOT_SUPPORTED);
+        assertLeavesAnIndexToItsCommit(change);
+    }
+
+    private void assertLeavesAnIndexToItsCommit(String change) {
+        String anyInvalid = "SELECT 1 / count(*) FROM pg_index WHERE NOT indisvalid";
+        assertThat(run(session, "BEGIN; " + change + "; " + anyInvalid + "; COMMIT")).isEmpty();
+        assertThat(run(session, anyInvalid)).contains(SqlState.DIVISION_BY_ZERO);
     }
 
     @Test
@@ -105,10 +111,9 @@ class TransactionBordersTest {
         assertThat(
                         run(
                                 session,
-                                "BEGIN; CREATE TABLE w (k INT8 PRIMARY KEY, v INT8); CREATE INDEX ON w (v); COMMIT"))
+                                "BEGIN; CREATE TABLE w (k INT8 PRIMARY KEY, v INT8); CREATE INDEX own ON w (v); SELECT * FROM w@own; COMMIT"))
                 .isEmpty();
-        assertThat(run(session, "BEGIN; CREATE INDEX ON w (v, k)"))
-                .contains(SqlState.FEATURE_NOT_SUPPORTED);
+        assertLeavesAnIndexToItsCommit("CREATE INDEX ON w (v, k)");
     }
 
     @ParameterizedTest
@@ -118,10 +123,9 @@ class TransactionBordersTest {
                 .contains(SqlState.READ_ONLY_TRANSACTION);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"CREATE INDEX ON u (v, k)", "DROP INDEX by_v", "CREATE USER anna"})
-    void what_runs_alone_may_follow_in_a_message_that_has_used_no_table(String alone) {
-        run(session, "SET autocommit_before_ddl = off");
+    @Test
+    void what_runs_alone_may_follow_in_a_message_that_has_used_no_table() {
+        String alone = "CREATE USER anna";
         assertThat(runAsOneMessage("SELECT * FROM t; " + alone)).isPresent();
         assertThat(runAsOneMessage("SET TRANSACTION READ ONLY; " + alone)).isPresent();
         assertThat(runAsOneMessage("SET application_name = 'kept'; " + alone)).isEmpty();

@@ -1,5 +1,8 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.settings.registry.SettingScope;
+import io.biplane.settings.registry.Setting;
+import io.biplane.sql.admin.TableRelease;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.sql.admin.ControlPlane;
@@ -47,6 +50,8 @@ import java.util.function.Supplier;
  */
 public final class NodeControlPlane
         implements ControlPlane, ControlStatement.Handler<Promise<ControlReply>> {
+    private static final Setting<Boolean> AUTO_UNLOCK = Setting.bool("sql.schema.auto_unlock.enabled", SettingScope.APPLICATION);
+
     private ControlContext context;
     private final Supplier<Promise<Long>> userCheck;
     private final Function<ControlContext, RecoveryPort> recovery;
@@ -79,15 +84,15 @@ public final class NodeControlPlane
     }
 
     @Override
-    public Promise<Unit> tellOfTables(boolean hasReplaced) {
+    public Promise<Unit> tellOfTables(boolean hasReplaced, TableRelease tables) {
         return hasReplaced
-                ? LeaseHolders.awaitAfter("the schema change", context)
+                ? LeaseHolders.awaitAfter("the schema change", context, tables)
                 : context.coordinator().ask(CoordinatorPort.RefreshOwn.INSTANCE).unit();
     }
 
     @Override
-    public Promise<Unit> awaitLeases() {
-        return LeaseHolders.await(context);
+    public Promise<Unit> awaitLeases(TableRelease tables) {
+        return LeaseHolders.await(context, tables);
     }
 
     @Override
@@ -156,6 +161,11 @@ public final class NodeControlPlane
     @Override
     public Promise<Long> checkUser() {
         return userCheck.get();
+    }
+
+    @Override
+    public boolean unlocksSchema() {
+        return AUTO_UNLOCK.in(context.server().settings());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.sql.admin.TableRelease;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.id.TenantId;
@@ -111,7 +112,7 @@ final class UserStatements {
     }
 
     private static Promise<ControlReply> awaitServers(ControlContext context) {
-        return LeaseHolders.awaitAfter("the change", context).map(_ -> ControlReply.Done.DONE);
+        return LeaseHolders.awaitAfter("the change", context, TableRelease.NONE).map(_ -> ControlReply.Done.DONE);
     }
 
     private static Promise<ControlReply> change(ControlContext context, Change change) {

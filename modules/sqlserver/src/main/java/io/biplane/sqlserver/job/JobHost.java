@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.job;
 
+import io.biplane.sql.admin.TableRelease;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
@@ -79,8 +80,8 @@ class JobHost implements ChangeHost {
     }
 
     @Override
-    public Promise<Unit> awaitLeases() {
-        return LeaseHolders.await(job.control());
+    public Promise<Unit> awaitLeases(TableRelease tables) {
+        return LeaseHolders.await(job.control(), tables);
     }
 
     @Override

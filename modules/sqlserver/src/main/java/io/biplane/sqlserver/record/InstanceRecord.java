@@ -13,24 +13,32 @@ import java.util.List;
  *     ahead (docs/reference/operations.md §1)
  * @param isDraining nobody is to plan work onto it; a column that there is from v24.3 on
  *     (cockroach#128283)
+ * @param usesOldVersions whether its sessions still use tables in versions that have been replaced
  */
-public record InstanceRecord(ClusterVersion binary, long expiresAtNanos, boolean isDraining) {
+public record InstanceRecord(ClusterVersion binary, long expiresAtNanos, boolean isDraining, boolean usesOldVersions) {
     /** First version with {@link #isDraining}. */
     public static final ClusterVersion HAS_DRAINING = new ClusterVersion(24, 3);
 
     private static final int FIRST_FORMAT = 1;
     private static final int FORMAT_WITH_DRAINING = 2;
 
+    public InstanceRecord(ClusterVersion binary, long expiresAtNanos, boolean isDraining) {
+        this(binary, expiresAtNanos, isDraining, false);
+    }
+
     /** The row as a virtual cluster at {@code version} keeps it. */
     public byte[] encode(ClusterVersion version) {
         List<String> cells = new ArrayList<>();
         cells.add(binary.toString());
         cells.add(String.valueOf(expiresAtNanos));
-        if (!version.isAtLeast(HAS_DRAINING)) {
-            return RowCodec.encode(FIRST_FORMAT, cells);
+        boolean hasDraining = version.isAtLeast(HAS_DRAINING);
+        if (hasDraining || usesOldVersions) {
+            cells.add(String.valueOf(hasDraining && isDraining));
         }
-        cells.add(String.valueOf(isDraining));
-        return RowCodec.encode(FORMAT_WITH_DRAINING, cells);
+        if (usesOldVersions) {
+            cells.add("true");
+        }
+        return RowCodec.encode(hasDraining ? FORMAT_WITH_DRAINING : FIRST_FORMAT, cells);
     }
 
     public static InstanceRecord decode(byte[] value) {
@@ -38,6 +46,7 @@ public record InstanceRecord(ClusterVersion binary, long expiresAtNanos, boolean
         return new InstanceRecord(
                 ClusterVersion.parse(cells.get(0)),
                 Long.parseLong(cells.get(1)),
-                cells.size() > 2 && Boolean.parseBoolean(cells.get(2)));
+                cells.size() > 2 && Boolean.parseBoolean(cells.get(2)),
+                cells.size() > 3);
     }
 }

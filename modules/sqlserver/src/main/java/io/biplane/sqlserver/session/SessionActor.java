@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.session;
 
+import io.biplane.sqlserver.transaction.DescriptorLeases;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
@@ -109,6 +110,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
             Principal user,
             SessionDefaults defaults,
             Function<KvPort, Promise<Long>> userCheck,
+            DescriptorLeases.OfSession leases,
             ActorRef<SessionProtocol.Event> events,
             Consumer<ActorRef<SessionProtocol.Command>> connected,
             SessionActivity activity) {}
@@ -122,7 +124,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
         this.setup = setup;
         this.client = client;
         this.kv = new KvPort(
-                setup.kv(),
+                setup.kv().with(client.leases()),
                 context.messageAdapter(BatchAnswer.class, SessionProtocol.KvAnswered::new));
         kv.onSend(batch -> latest.ifPresent(
                 statement -> services().reached(SqlStage.BATCH, batch, statement)));
@@ -160,7 +162,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
                                 statement,
                                 setup.server().name())));
         this.session = setup.sql()
-                .openSession(client.user().name(), new SessionPorts(kv, flows, plane, turns));
+                .openSession(client.user().name(), new SessionPorts(kv, flows, plane, turns, client.leases()));
         this.protocol = new ProtocolSession(session);
         SettingsSnapshot settings = setup.server().settings();
         session.setVariable(

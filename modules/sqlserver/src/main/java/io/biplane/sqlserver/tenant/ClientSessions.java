@@ -57,6 +57,7 @@ final class ClientSessions {
             Setting.duration("server.user_login.timeout", SettingScope.APPLICATION);
 
     private final ActorContext<TenantServerProtocol.Command> context;
+    private final LeaseManager leases;
     private final Sleeper sleeper;
     private final TenantServerSetup setup;
     private final ServerState state;
@@ -79,8 +80,10 @@ final class ClientSessions {
             ServerState state,
             KvPort kv,
             SessionSetup sessionSetup,
+            LeaseManager leases,
             Sleeper sleeper,
             BooleanSupplier isRefusing) {
+        this.leases = leases;
         this.sleeper = sleeper;
         this.isRefusing = isRefusing;
         this.context = context;
@@ -90,7 +93,7 @@ final class ClientSessions {
         this.sessionSetup = sessionSetup;
         this.keepAlive = new KeepAlive(setup.services().transport(), state);
         this.sessionUsers =
-                new SessionUsers(state.tenant(), sessionSetup.kv().leases(), state.users());
+                new SessionUsers(state.tenant(), leases, state.users());
     }
 
     SessionUsers.Poll pollUsers() {
@@ -144,6 +147,7 @@ final class ClientSessions {
         activities.remove(id);
         keepAlive.ended(id);
         sessionUsers.ended(id);
+        leases.ended(id);
     }
 
     /** Opens a session for a client that can prove its user, or says what proves one. */
@@ -168,7 +172,7 @@ final class ClientSessions {
     private void withUser(
             ConnectProtocol.ToServer request, String name, Consumer<Optional<UserRecord>> next) {
         boolean mayBeCached = CACHES_USERS.in(state.settings())
-                && sessionSetup.kv().leases().held().isPresent();
+                && leases.held().isPresent();
         Optional<UserRecord> cached = state.users().find(name, mayBeCached);
         if (cached.isPresent()) {
             next.accept(cached);
@@ -303,6 +307,7 @@ final class ClientSessions {
                 user.principal(),
                 user.defaults(),
                 sessionUsers.opened(id, user),
+                leases.opened(id),
                 connect.events(),
                 session -> connect.replyTo()
                         .tell(new ConnectProtocol.Connected(

@@ -1,5 +1,8 @@
 package io.biplane.sqlserver.tenant;
 
+import io.biplane.kv.keys.TenantKeys;
+import io.biplane.base.async.Async;
+import java.util.TreeMap;
 import io.biplane.base.async.Promise;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Timestamp;
@@ -23,7 +26,7 @@ import java.util.function.Function;
  * expires as that same read showed it. Source: CockroachDB {@code lease.Manager}, whose leases last
  * as long as the instance's session since v24.1.
  *
- * <p>State: who waits for commits that go by an old version. Called by the server and by its
+ * <p>State: the leases of each session, and who waits for commits that go by an old version. Called by the server and by its
  * sessions, on one thread.
  */
 final class LeaseManager implements DescriptorLeases {
@@ -32,6 +35,7 @@ final class LeaseManager implements DescriptorLeases {
     private final Function<KvPort, Promise<BatchReply>> heartbeat;
     private final OpenCommits commits;
     private final List<Runnable> waiting = new ArrayList<>();
+    private final TreeMap<Long, SessionLeases> sessions = new TreeMap<>();
 
     /** @param heartbeat renews the instance's row over a port */
     LeaseManager(
@@ -43,6 +47,20 @@ final class LeaseManager implements DescriptorLeases {
         this.setup = setup;
         this.state = state;
         this.heartbeat = heartbeat;
+    }
+
+    DescriptorLeases.OfSession opened(long session) {
+        return sessions.computeIfAbsent(session, _ -> new SessionLeases(this, setup.storage(), TenantKeys.prefix(state.tenant())));
+    }
+
+    void ended(long session) {
+        Optional.ofNullable(sessions.remove(session)).ifPresent(SessionLeases::release);
+    }
+
+    /** Whether a schema change has to wait for this server, however often it renews its row. */
+    boolean usesOldVersions() {
+        return sessions.values().stream().anyMatch(SessionLeases::usesOldVersions)
+                || commits.hasOneOlderThan(state.rows().descriptors());
     }
 
     @Override
@@ -91,11 +109,29 @@ final class LeaseManager implements DescriptorLeases {
     /**
      * The descriptors have been read anew.
      *
-     * @param released each is run once no commit by an older version can take effect any more
+     * @param waiters each is answered once the sessions have released its tables, and no commit by
+     *     an older version can take effect any more
      */
-    void onRead(List<Runnable> released) {
+    void onRead(List<TenantServerProtocol.Refresh> waiters) {
         commits.expire();
-        waiting.addAll(released);
+        OwnRows rows = state.rows();
+        Optional<Lease> lease = held();
+        long renewedAtNanos = Optional.ofNullable(rows.instances().get(setup.node()))
+                .filter(InstanceRecord::usesOldVersions)
+                .map(own -> own.expiresAtNanos() - SqlInstance.INSTANCE_LIFE_NANOS)
+                .orElse(Long.MIN_VALUE);
+        sessions.values().forEach(session -> session.onRead(rows.leasable(), lease, renewedAtNanos));
+        for (TenantServerProtocol.Refresh waiter : waiters) {
+            List<Promise<?>> busy = sessions.values().stream()
+                    .<Promise<?>>map(session -> session.released(waiter.tables(), rows.leasable()))
+                    .toList();
+            Async.each(busy, session -> session)
+                    .then(_ -> {
+                        waiting.add(() -> waiter.replyTo().tell(new TenantServerProtocol.Refreshed(waiter.id())));
+                        release();
+                    })
+                    .detach();
+        }
         release();
     }
 

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.tenant;
 
+import java.util.function.BooleanSupplier;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
@@ -37,11 +38,12 @@ final class SqlInstance {
             Setting.bool(SettingNames.AUTO_UPGRADE, SettingScope.APPLICATION);
 
     /** Source: docs/reference/operations.md §1: SQL instance sessions live about 40 s. */
-    private static final long INSTANCE_LIFE_NANOS = 40_000_000_000L;
+    static final long INSTANCE_LIFE_NANOS = 40_000_000_000L;
 
     private final TenantServerSetup setup;
     private final ControlContext context;
     private final KvPort kv;
+    private final BooleanSupplier usesOldVersions;
     /** Whether this instance looks at versions or raises one; there is one attempt at a time. */
     private boolean isUpgrading;
     /** Whether its row says so to its peers; for good. */
@@ -51,7 +53,8 @@ final class SqlInstance {
     /** The row as this server last sent it; absent before the first write. */
     private Optional<byte[]> lastRow = Optional.empty();
 
-    SqlInstance(TenantServerSetup setup, ControlContext context, KvPort kv) {
+    SqlInstance(TenantServerSetup setup, ControlContext context, KvPort kv, BooleanSupplier usesOldVersions) {
+        this.usesOldVersions = usesOldVersions;
         this.setup = setup;
         this.context = context;
         this.kv = kv;
@@ -93,7 +96,7 @@ final class SqlInstance {
         // behind.
         Timestamp now = setup.storage().clock().peek();
         InstanceRecord record = new InstanceRecord(
-                setup.binary(), now.wallNanos() + INSTANCE_LIFE_NANOS, isDraining);
+                setup.binary(), now.wallNanos() + INSTANCE_LIFE_NANOS, isDraining, usesOldVersions.getAsBoolean());
         Key key = SystemTables.sqlInstance(context.server().tenant(), setup.node());
         // Now, on the clock that is furthest ahead.
         Timestamp sentBy = now.plusNanos(setup.storage().maxOffsetNanos());

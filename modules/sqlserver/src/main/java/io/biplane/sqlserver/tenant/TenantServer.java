@@ -189,12 +189,12 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                         .toList());
         this.scheduler = new JobScheduler(own, setup.jobTypes());
         this.retention = new Retention(own, setup.jobTypes());
-        this.instance = new SqlInstance(setup, own, kv);
+        this.instance = new SqlInstance(setup, own, kv, leases::usesOldVersions);
         this.zones = new ZoneReconciler(own);
         this.statistics = new StatisticsFlush(setup, state, kv, sql.statistics());
         this.drainer = new ServerDrainer(setup, state, instance, new DrainHands());
         this.sessions = new ClientSessions(
-                context, setup, state, kv, sessionSetup, sleeps, drainer::refusesConnections);
+                context, setup, state, kv, sessionSetup, leases, sleeps, drainer::refusesConnections);
     }
 
     private Promise<BatchReply> renewInstance(KvPort port) {
@@ -366,10 +366,7 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
     }
 
     private void onRowsRead(List<TenantServerProtocol.Refresh> waiters) {
-        leases.onRead(waiters.stream()
-                .<Runnable>map(waiter -> () ->
-                        waiter.replyTo().tell(new TenantServerProtocol.Refreshed(waiter.id())))
-                .toList());
+        leases.onRead(waiters);
         if (state.isStarting()) {
             begin();
         } else if (leases.held().isEmpty() && !state.isLeaving()) {

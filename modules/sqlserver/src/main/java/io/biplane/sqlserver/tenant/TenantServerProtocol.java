@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.tenant;
 
+import io.biplane.sql.admin.TableRelease;
 import akka.actor.typed.ActorRef;
 
 import io.biplane.base.id.ClusterVersion;
@@ -48,9 +49,9 @@ public final class TenantServerProtocol {
             SettingsSnapshot.OperatorSettings settings, ClusterVersion storageVersion)
             implements Command {}
 
-    /** Own rows changed somewhere: read them now. */
+    /** Own rows changed somewhere: read them now, and answer once those tables are released. */
     @TraceName("tenant-server.refresh")
-    public record Refresh(long id, ActorRef<Refreshed> replyTo) implements Command {}
+    public record Refresh(long id, TableRelease tables, ActorRef<Refreshed> replyTo) implements Command {}
 
     /** Own rows have been read after the request of that number. */
     @TraceName("tenant-server.refreshed")

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.tenant;
 
+import io.biplane.sql.admin.TableRelease;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.ChildFailed;
@@ -116,7 +117,7 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
      */
     @TraceName("virtual-clusters.refresh")
     public record Refresh(
-            long id, TenantId tenant, ActorRef<TenantServerProtocol.Refreshed> replyTo)
+            long id, TenantId tenant, TableRelease tables, ActorRef<TenantServerProtocol.Refreshed> replyTo)
             implements Command {}
 
     /** Asks whether a server of the virtual cluster exists here, in whatever state. */
@@ -451,7 +452,7 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
     private Behavior<Command> onRefresh(Refresh refresh) {
         Entry entry = entries.get(refresh.tenant());
         if (entry != null) {
-            entry.server.tell(new TenantServerProtocol.Refresh(refresh.id(), refresh.replyTo()));
+            entry.server.tell(new TenantServerProtocol.Refresh(refresh.id(), refresh.tables(), refresh.replyTo()));
         } else if (commitsOf(refresh.tenant()).areOver()) {
             refresh.replyTo().tell(new TenantServerProtocol.Refreshed(refresh.id()));
         }

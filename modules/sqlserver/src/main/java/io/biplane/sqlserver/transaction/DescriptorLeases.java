@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.transaction;
 
+import io.biplane.sql.admin.TableLeases;
 import io.biplane.base.async.Promise;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
@@ -30,6 +31,9 @@ public interface DescriptorLeases {
             throw new InvariantViolation("only a SQL server has leases");
         }
     };
+
+    /** The server's leases, together with those of one session's transaction. */
+    interface OfSession extends DescriptorLeases, TableLeases {}
 
     /**
      * The right to write by descriptors.

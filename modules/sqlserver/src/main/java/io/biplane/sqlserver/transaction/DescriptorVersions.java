@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.transaction;
 
+import java.util.SortedMap;
 import io.biplane.base.key.Key;
 import io.biplane.kv.api.KvResponse.Row;
 import io.biplane.sql.catalog.DescriptorCodec;
@@ -24,13 +25,30 @@ public final class DescriptorVersions {
 
     private final List<Row> rows;
 
+    /** Take precedence in {@link #of}. */
+    private final SortedMap<Key, Long> kept;
+
     /** @param rows of descriptors, ordered by key */
     public DescriptorVersions(List<Row> rows) {
-        this.rows = List.copyOf(rows);
+        this(List.copyOf(rows), Collections.emptySortedMap());
+    }
+
+    private DescriptorVersions(List<Row> rows, SortedMap<Key, Long> kept) {
+        this.rows = rows;
+        this.kept = kept;
+    }
+
+    /** As a transaction sees them that keeps older versions of some. */
+    public DescriptorVersions keeping(SortedMap<Key, Long> versions) {
+        return new DescriptorVersions(rows, versions);
     }
 
     /** Empty if there is no descriptor at {@code key}. */
     public OptionalLong of(Key key) {
+        Long own = kept.get(key);
+        if (own != null) {
+            return OptionalLong.of(own);
+        }
         int index = Collections.binarySearch(rows, new Row(key, new byte[0]), BY_KEY);
         return index < 0 ? OptionalLong.empty() : OptionalLong.of(version(rows.get(index)));
     }

@@ -97,6 +97,10 @@ public final class KvPort implements KvConnection {
             ProcessIds ids,
             DescriptorLeases leases,
             Supplier<SettingsSnapshot> settings) {
+        public Setup with(DescriptorLeases own) {
+            return new Setup(tenant, epoch, client, clock, maxOffsetNanos, ids, own, settings);
+        }
+
         /** Counts the running actor's CPU time as the tenant's. */
         public void runActorAs(HostServices services, Cores.Lane lane) {
             services.cores().runActorAs(services.cores().account(tenant.value()), lane);

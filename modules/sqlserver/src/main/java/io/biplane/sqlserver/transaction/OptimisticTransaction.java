@@ -772,18 +772,17 @@ final class OptimisticTransaction implements KvTransaction {
     @Override
     public void guard(Key key, long version) {
         checkOpen();
-        if (!guards.containsKey(key) && isWritten(key, version)) {
-            // It is this transaction's own, whatever that does with it later.
-            return;
+        // Its own version needs no guard. Earlier statements have written by the oldest.
+        if (!isWritten(key, version)) {
+            guards.merge(key, version, Math::min);
         }
-        // Earlier statements have written by theirs, unless the new version is this transaction's
-        // own.
-        guards.merge(key, version, writes.covers(key) ? Math::max : Math::min);
     }
 
     @Override
     public void readsBy(Key key, long version) {
-        readBy.putIfAbsent(key, version);
+        if (!writes.covers(key)) {
+            readBy.putIfAbsent(key, version);
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.control;
 
+import io.biplane.sql.admin.TableRelease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.javadsl.Behaviors;
@@ -96,7 +97,7 @@ class ReadsBehindCommitsTest {
     @Test
     void when_leasesCannotBeReadBehindAChangeOfATable_then_itsOutcomeIsUnknown() {
         isReadable = false;
-        assertThat(code(controlPlane.tellOfTables(true))).isEqualTo("40003");
+        assertThat(code(controlPlane.tellOfTables(true, TableRelease.NONE))).isEqualTo("40003");
     }
 
     private Promise<?> createUser() {

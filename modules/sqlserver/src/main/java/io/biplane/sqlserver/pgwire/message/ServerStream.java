@@ -166,11 +166,11 @@ public final class ServerStream {
         field('t', what.subject().table());
         field('c', what.subject().column());
         field('n', what.subject().constraint());
-        // By the name of PostgreSQL's routine pgjdbc knows that preparing again will help.
+        // pgjdbc prepares again by itself only for PostgreSQL's routine. Source: cockroach#173374.
         field(
                 'R',
                 what.message().equals(SqlError.RESULT_TYPE_CHANGED.message())
-                        ? "RevalidateCachedQuery"
+                        ? "runExecBuilder"
                         : "");
         u8(0).end();
         if (isError) {
