@@ -82,7 +82,9 @@ class OpenTransactionsTest {
             beginWaiting(change, 1.2);
 
             run(user, "INSERT INTO t VALUES (2, 1, 2)", "SELECT * FROM other");
-            assertThat(run(user, "SELECT w FROM t@by_v WHERE v = 1")).as(change).isEqualTo("[[1], [2]]");
+            assertThat(run(user, "SELECT w FROM t@by_v WHERE v = 1"))
+                    .as(change)
+                    .isEqualTo("[[1], [2]]");
             run(user, "COMMIT");
 
             awaitChange();
@@ -115,7 +117,8 @@ class OpenTransactionsTest {
         cut.end();
         test.runFor(15);
 
-        assertThat(user.execute("INSERT INTO t VALUES (2, 2, 2)").error().map(SqlError::code)).contains("40001");
+        assertThat(user.execute("INSERT INTO t VALUES (2, 2, 2)").error().map(SqlError::code))
+                .contains("40001");
     }
 
     @Test
@@ -160,7 +163,9 @@ class OpenTransactionsTest {
         run(user, "COMMIT");
 
         awaitChange();
-        assertThat(run(user, "SELECT * FROM t@by_x")).isEqualTo("[[1, 1, 7], [2, 2, 7], [3, 3, 7]]");
-        assertThat(run(user, "SELECT status FROM [SHOW JOBS] WHERE job_type = 'SCHEMA CHANGE'")).isEqualTo("[[succeeded]]");
+        assertThat(run(user, "SELECT * FROM t@by_x"))
+                .isEqualTo("[[1, 1, 7], [2, 2, 7], [3, 3, 7]]");
+        assertThat(run(user, "SELECT status FROM [SHOW JOBS] WHERE job_type = 'SCHEMA CHANGE'"))
+                .isEqualTo("[[succeeded]]");
     }
 }

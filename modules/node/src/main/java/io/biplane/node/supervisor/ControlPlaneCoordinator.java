@@ -1,6 +1,5 @@
 package io.biplane.node.supervisor;
 
-import io.biplane.sql.admin.TableRelease;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
@@ -21,6 +20,7 @@ import io.biplane.kv.address.AddressBook;
 import io.biplane.kv.clock.HybridClock;
 import io.biplane.settings.kv.KvConfig;
 import io.biplane.settings.version.VersionRules;
+import io.biplane.sql.admin.TableRelease;
 import io.biplane.sqlserver.change.SqlStage;
 import io.biplane.sqlserver.context.CoordinatorClient;
 import io.biplane.sqlserver.context.CoordinatorPort;
@@ -225,9 +225,12 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
     private Behavior<Command> onFromStatement(FromStatement message) {
         CoordinatorClient.Question question = message.question();
         switch (question.request()) {
-            case CoordinatorPort.RefreshSystem _ -> refresh(question, TenantId.SYSTEM, TableRelease.NONE);
-            case CoordinatorPort.RefreshOwn _ -> refresh(question, question.tenant(), TableRelease.NONE);
-            case CoordinatorPort.WaitForOneVersion wait -> refresh(question, question.tenant(), wait.tables());
+            case CoordinatorPort.RefreshSystem _ ->
+                refresh(question, TenantId.SYSTEM, TableRelease.NONE);
+            case CoordinatorPort.RefreshOwn _ ->
+                refresh(question, question.tenant(), TableRelease.NONE);
+            case CoordinatorPort.WaitForOneVersion wait ->
+                refresh(question, question.tenant(), wait.tables());
             case CoordinatorPort.ReadSettings _ ->
                 readSettings(question, new PeerRequest.RefreshNode());
             case CoordinatorPort.WaitForSetting _ -> waitForSetting(question);
@@ -253,7 +256,8 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
         return this;
     }
 
-    private void refresh(CoordinatorClient.Question question, TenantId tenant, TableRelease tables) {
+    private void refresh(
+            CoordinatorClient.Question question, TenantId tenant, TableRelease tables) {
         ask(
                 question,
                 setup.nodes().members(),
@@ -421,7 +425,8 @@ final class ControlPlaneCoordinator extends AbstractBehavior<ControlPlaneCoordin
 
     private Behavior<Command> onPeerRequest(PeerRequest request) {
         switch (request.question()) {
-            case PeerRequest.RefreshRows(TenantId tenant, TableRelease tables) -> refreshOwn(request, tenant, tables);
+            case PeerRequest.RefreshRows(TenantId tenant, TableRelease tables) ->
+                refreshOwn(request, tenant, tables);
             case PeerRequest.RefreshNode() ->
                 setup.watch().tell(new ControlWatch.Refresh(await(request, 1), controlRead));
             case PeerRequest.Validate(var to) ->

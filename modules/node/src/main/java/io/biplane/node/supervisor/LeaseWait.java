@@ -1,6 +1,5 @@
 package io.biplane.node.supervisor;
 
-import java.util.function.Consumer;
 import io.biplane.base.id.NodeId;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kv.clock.HybridClock;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /** The descriptor leases that a statement still waits for; tells of those that hold it up. */
 final class LeaseWait {

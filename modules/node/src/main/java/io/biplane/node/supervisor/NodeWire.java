@@ -1,6 +1,5 @@
 package io.biplane.node.supervisor;
 
-import io.biplane.sql.admin.TableRelease;
 import akka.actor.typed.ActorRef;
 
 import io.biplane.base.codec.CorruptDataException;
@@ -18,6 +17,7 @@ import io.biplane.node.supervisor.PeerRequest.Question;
 import io.biplane.node.supervisor.PeerRequest.RefreshNode;
 import io.biplane.node.supervisor.PeerRequest.RefreshRows;
 import io.biplane.node.supervisor.PeerRequest.Validate;
+import io.biplane.sql.admin.TableRelease;
 
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +65,10 @@ public final class NodeWire {
     private static void write(Question question, WireWriter out) {
         switch (question) {
             case RefreshRows(TenantId tenant, TableRelease tables) ->
-                out.u8(REFRESH_ROWS).varint(tenant.value()).list(tables.ids(), out::varint).bool(tables.isForced());
+                out.u8(REFRESH_ROWS)
+                        .varint(tenant.value())
+                        .list(tables.ids(), out::varint)
+                        .bool(tables.isForced());
             case Validate(var to) -> out.u8(VALIDATE).clusterVersion(to);
             case Bump(var to) -> out.u8(BUMP).clusterVersion(to);
             case IsUp(TenantId tenant) -> out.u8(IS_UP).varint(tenant.value());
@@ -78,7 +81,10 @@ public final class NodeWire {
         long id = in.varint();
         int kind = in.u8();
         Question question = switch (kind) {
-            case REFRESH_ROWS -> new RefreshRows(new TenantId(in.varint()), new TableRelease(in.list(in::varint), in.bool()));
+            case REFRESH_ROWS ->
+                new RefreshRows(
+                        new TenantId(in.varint()),
+                        new TableRelease(in.list(in::varint), in.bool()));
             case VALIDATE -> new Validate(in.clusterVersion());
             case BUMP -> new Bump(in.clusterVersion());
             case REFRESH_NODE -> new RefreshNode();

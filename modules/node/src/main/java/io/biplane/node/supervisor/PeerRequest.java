@@ -1,6 +1,5 @@
 package io.biplane.node.supervisor;
 
-import io.biplane.sql.admin.TableRelease;
 import akka.actor.typed.ActorRef;
 
 import io.biplane.base.id.ClusterVersion;
@@ -8,6 +7,7 @@ import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
 import io.biplane.kernel.host.WireMessage;
 import io.biplane.kernel.trace.TraceName;
+import io.biplane.sql.admin.TableRelease;
 
 import java.util.Optional;
 

@@ -48,8 +48,8 @@ public interface ControlPlane {
     }
 
     /**
-     * Completes when each SQL server of the virtual cluster has read the descriptors again and
-     * its sessions have released {@code tables}, or has lost its lease. By default there are no others.
+     * Completes when each SQL server of the virtual cluster has read the descriptors again and its
+     * sessions have released {@code tables}, or has lost its lease. By default there are no others.
      */
     default Promise<Unit> awaitLeases(TableRelease tables) {
         return Promise.done();

@@ -66,15 +66,18 @@ public record PendingChange(
     /** A change that only has columns and indexes to remove. */
     public static PendingChange removing(
             long jobId, Phase phase, List<Integer> notNull, Optional<OtherKey> otherKey) {
-        return new PendingChange(jobId, phase, notNull, List.of(), List.of(), otherKey, List.of(), Dropped.NONE);
+        return new PendingChange(
+                jobId, phase, notNull, List.of(), List.of(), otherKey, List.of(), Dropped.NONE);
     }
 
     public PendingChange in(Phase next) {
-        return new PendingChange(jobId, next, notNull, added, validated, otherKey, deferred, dropped);
+        return new PendingChange(
+                jobId, next, notNull, added, validated, otherKey, deferred, dropped);
     }
 
     public PendingChange runBy(long job) {
-        return new PendingChange(job, phase, notNull, added, validated, otherKey, deferred, dropped);
+        return new PendingChange(
+                job, phase, notNull, added, validated, otherKey, deferred, dropped);
     }
 
     /** Whether it can still be rolled back. */
@@ -88,7 +91,10 @@ public record PendingChange(
 
     byte[] encode() {
         boolean hasDropped = !dropped.equals(Dropped.NONE);
-        ByteWriter out = new ByteWriter(64).u8(hasDropped ? FORMAT_WITH_DROPPED : FIRST_FORMAT).i64(jobId).constant(phase);
+        ByteWriter out = new ByteWriter(64)
+                .u8(hasDropped ? FORMAT_WITH_DROPPED : FIRST_FORMAT)
+                .i64(jobId)
+                .constant(phase);
         out.list(notNull, id -> out.varint(id)).varBytes(new Constraints(added, false).encode());
         out.list(validated, out::text).bool(otherKey.isPresent());
         otherKey.ifPresent(key -> out.varint(key.indexId()).list(key.secondaryIds(), out::varint));
@@ -111,6 +117,8 @@ public record PendingChange(
                         ? Optional.of(new OtherKey(in.varint(), in.list(in::varint)))
                         : Optional.empty(),
                 in.list(in::text),
-                format == FIRST_FORMAT ? Dropped.NONE : new Dropped(in.list(in::varint32), in.list(in::varint)));
+                format == FIRST_FORMAT
+                        ? Dropped.NONE
+                        : new Dropped(in.list(in::varint32), in.list(in::varint)));
     }
 }

@@ -286,7 +286,11 @@ public record TableDescriptor(
 
     /** How many column families hold its values. */
     public long familyCount() {
-        return columns.stream().filter(column -> !column.isVirtual()).map(ColumnDescriptor::family).distinct().count();
+        return columns.stream()
+                .filter(column -> !column.isVirtual())
+                .map(ColumnDescriptor::family)
+                .distinct()
+                .count();
     }
 
     /** Positions of the columns that {@code *} stands for. */

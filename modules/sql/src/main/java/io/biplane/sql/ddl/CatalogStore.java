@@ -1,6 +1,5 @@
 package io.biplane.sql.ddl;
 
-import java.util.function.LongConsumer;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
@@ -29,6 +28,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -368,7 +368,8 @@ public final class CatalogStore {
      *
      * @return the ids of those tables
      */
-    public Promise<List<Long>> markUnleasable(KvTransaction transaction, List<QualifiedName> names) {
+    public Promise<List<Long>> markUnleasable(
+            KvTransaction transaction, List<QualifiedName> names) {
         return tableIds(transaction, names).map(entries -> {
             List<Long> ids = entries.stream().filter(id -> id != DROPPED).toList();
             for (long id : ids) {

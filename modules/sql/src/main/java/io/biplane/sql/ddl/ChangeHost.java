@@ -1,10 +1,10 @@
 package io.biplane.sql.ddl;
 
-import io.biplane.sql.admin.TableRelease;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.sql.admin.DroppedData;
+import io.biplane.sql.admin.TableRelease;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.exec.KvTransaction;
 

@@ -90,10 +90,14 @@ final class ChangePhases {
         PendingChange.Dropped dropped = table.change().orElseThrow().dropped();
         return table.toBuilder()
                 .columns(table.columns().stream()
-                        .map(column -> dropped.columns().contains(column.id()) ? column : column.withState(ElementState.PUBLIC))
+                        .map(column -> dropped.columns().contains(column.id())
+                                ? column
+                                : column.withState(ElementState.PUBLIC))
                         .toList())
                 .indexes(table.indexes().stream()
-                        .map(index -> dropped.indexes().contains(index.id()) ? index : index.withState(ElementState.PUBLIC))
+                        .map(index -> dropped.indexes().contains(index.id())
+                                ? index
+                                : index.withState(ElementState.PUBLIC))
                         .toList())
                 .build();
     }

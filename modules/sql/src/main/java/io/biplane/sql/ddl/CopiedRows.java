@@ -32,8 +32,12 @@ public record CopiedRows(
         List<BoundStatement.Output> outputs, List<Object[]> rows, LongSupplier rowIds) {
     /** Buffers the descriptor and the rows, so both appear at once or not at all. */
     Promise<?> create(ObjectStatement.CreateTableAs create, CatalogEdit edit) {
-        TableDescriptor model = edit.session().locks().created(TableDefinitions.describe(
-                create, ViewStatements.columns(outputs, create.columns())), List.of());
+        TableDescriptor model = edit.session()
+                .locks()
+                .created(
+                        TableDefinitions.describe(
+                                create, ViewStatements.columns(outputs, create.columns())),
+                        List.of());
         return edit.place(ObjectType.TABLE, create)
                 .then(place -> place.ifPresent(free -> {
                     // The query may have run by an older version of an enum.

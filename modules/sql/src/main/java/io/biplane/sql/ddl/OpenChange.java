@@ -43,8 +43,9 @@ public final class OpenChange {
         OpenChange change = new OpenChange(table);
         if (change.earlier.otherKey().isEmpty()
                 && change.deferred().stream().anyMatch(change::dropsPrimaryKey)) {
-            throw refused("primary key of table " + table.name()
-                    + " dropped without subsequent addition of new primary key in same transaction");
+            throw refused(
+                    "primary key of table " + table.name()
+                            + " dropped without subsequent addition of new primary key in same transaction");
         }
     }
 
@@ -85,7 +86,8 @@ public final class OpenChange {
     /** Fails if the transaction cannot change the table any further. */
     void checkOpen() {
         if (earlier.otherKey().isPresent()) {
-            throw refused("cannot perform other schema changes in the same transaction as a primary key change");
+            throw refused(
+                    "cannot perform other schema changes in the same transaction as a primary key change");
         }
     }
 
@@ -103,10 +105,14 @@ public final class OpenChange {
                 .toList();
         TableDescriptor table = edited.toBuilder()
                 .columns(edited.columns().stream()
-                        .map(column -> addedColumns.contains(column.id()) ? column.withState(ElementState.DELETE_ONLY) : column)
+                        .map(column -> addedColumns.contains(column.id())
+                                ? column.withState(ElementState.DELETE_ONLY)
+                                : column)
                         .toList())
                 .indexes(edited.indexes().stream()
-                        .map(index -> addedIndexes.contains(index.id()) ? index.withState(ElementState.DELETE_ONLY) : index)
+                        .map(index -> addedIndexes.contains(index.id())
+                                ? index.withState(ElementState.DELETE_ONLY)
+                                : index)
                         .toList())
                 .constraints(edited.constraints().without(this::isAdded))
                 .build();
@@ -133,8 +139,13 @@ public final class OpenChange {
                         PendingChange.UNCOMMITTED,
                         phase,
                         notNull,
-                        Stream.concat(edited.constraints().all().stream().filter(this::isAdded), own.added().stream()).toList(),
-                        Stream.concat(earlier.validated().stream(), own.validated().stream()).distinct().toList(),
+                        Stream.concat(
+                                        edited.constraints().all().stream().filter(this::isAdded),
+                                        own.added().stream())
+                                .toList(),
+                        Stream.concat(earlier.validated().stream(), own.validated().stream())
+                                .distinct()
+                                .toList(),
                         own.otherKey(),
                         own.isAdding() ? own.deferred() : earlier.deferred(),
                         dropped)))
@@ -149,7 +160,8 @@ public final class OpenChange {
 
     private void check(TableDescriptor edited, PendingChange own) {
         if (edited.isConverting()) {
-            throw refused("ALTER COLUMN TYPE requiring rewrite of on-disk data is not supported inside a transaction");
+            throw refused(
+                    "ALTER COLUMN TYPE requiring rewrite of on-disk data is not supported inside a transaction");
         }
         if (own.otherKey().isPresent() && !ChangePhases.isAllPublic(stored)) {
             throw refused("cannot perform a primary key change on " + stored.name()
@@ -174,7 +186,8 @@ public final class OpenChange {
 
     private boolean isAdded(ColumnDescriptor column) {
         return stored.columns().stream()
-                .anyMatch(old -> old.id() == column.id() && old.state() == ElementState.DELETE_ONLY);
+                .anyMatch(
+                        old -> old.id() == column.id() && old.state() == ElementState.DELETE_ONLY);
     }
 
     private boolean isAdded(IndexDescriptor index) {

@@ -1,7 +1,5 @@
 package io.biplane.sql.ddl;
 
-import io.biplane.sql.catalog.ObjectLinks;
-import io.biplane.sql.bind.StoredSql;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
@@ -9,8 +7,10 @@ import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.ObjectType;
+import io.biplane.sql.bind.StoredSql;
 import io.biplane.sql.catalog.Computed;
 import io.biplane.sql.catalog.Constraint;
+import io.biplane.sql.catalog.ObjectLinks;
 import io.biplane.sql.catalog.StoredIndex;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.catalog.TableLocality;
@@ -67,7 +67,9 @@ final class RegionUses {
         }
         String literal = Unparser.unparse(new Expr.StringLiteral(region.label(), 0));
         if (storedSql(object).anyMatch(sql -> sql.contains(literal))
-                && (object.info().view().isPresent() ? namesRegion(object) : !ordinals(object).isEmpty())) {
+                && (object.info().view().isPresent()
+                        ? namesRegion(object)
+                        : !ordinals(object).isEmpty())) {
             throw used(
                     "is used in the definition of",
                     object,
@@ -78,9 +80,13 @@ final class RegionUses {
     /** A view can compare regions without returning one. Its text then changes with the label. */
     private boolean namesRegion(TableDescriptor view) {
         EnumType kind = ObjectLinks.enumOf(type);
-        EnumType relabeled = kind.with(kind.id(), kind.values().stream()
-                .map(value -> value.equals(region) ? new EnumValue(value.order(), value.label() + "'") : value)
-                .toList());
+        EnumType relabeled = kind.with(
+                kind.id(),
+                kind.values().stream()
+                        .map(value -> value.equals(region)
+                                ? new EnumValue(value.order(), value.label() + "'")
+                                : value)
+                        .toList());
         return !StoredSql.withLabels(edit.catalog(), view, relabeled).equals(view);
     }
 

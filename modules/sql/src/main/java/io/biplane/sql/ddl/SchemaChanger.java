@@ -1,14 +1,12 @@
 package io.biplane.sql.ddl;
 
-import java.util.List;
-import java.util.TreeSet;
-import io.biplane.sql.catalog.Constraints;
-import io.biplane.sql.admin.TableRelease;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.sql.admin.RegionPort;
+import io.biplane.sql.admin.TableRelease;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.Constraint;
+import io.biplane.sql.catalog.Constraints;
 import io.biplane.sql.catalog.ElementState;
 import io.biplane.sql.catalog.PendingChange;
 import io.biplane.sql.catalog.PendingChange.Phase;
@@ -26,7 +24,9 @@ import io.biplane.sql.types.style.TextSettings;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /**
  * Takes a table's {@link PendingChange} through its phases. In each, it waits until all servers
@@ -97,9 +97,10 @@ public final class SchemaChanger {
     /** The table, and those that its new foreign keys make check their deletions. */
     private TableRelease related(CatalogSnapshot catalog) {
         TreeSet<Long> ids = new TreeSet<>(List.of(tableId));
-        own(catalog).ifPresent(table -> new Constraints(change(table).added(), false)
-                .foreignKeys()
-                .forEach(key -> ids.add(key.tableId())));
+        own(catalog)
+                .ifPresent(table -> new Constraints(change(table).added(), false)
+                        .foreignKeys()
+                        .forEach(key -> ids.add(key.tableId())));
         return TableRelease.of(ids);
     }
 

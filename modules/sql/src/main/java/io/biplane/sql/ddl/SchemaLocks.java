@@ -1,7 +1,6 @@
 package io.biplane.sql.ddl;
 
 import io.biplane.base.id.ClusterVersion;
-import io.biplane.sql.ast.ConstraintDefinition;
 import io.biplane.sql.ast.StorageParameter;
 import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.ast.TableChange.Action;
@@ -44,12 +43,19 @@ public record SchemaLocks(boolean locksNewTables, boolean unlocks) {
 
     /** Fails with 57000 if the table's lock forbids the change. */
     void check(TableDescriptor table, TableChange change, boolean isAlone) {
-        List<Action> actions = change instanceof TableChange.Alter alter ? alter.actions() : List.of();
-        if (!table.parameters().containsKey(PARAMETER) || actions.size() == 1 && onlyLocks(actions.getFirst())) {
+        List<Action> actions =
+                change instanceof TableChange.Alter alter ? alter.actions() : List.of();
+        if (!table.parameters().containsKey(PARAMETER)
+                || actions.size() == 1 && onlyLocks(actions.getFirst())) {
             return;
         }
-        boolean replacesKey = actions.stream().anyMatch(action -> action instanceof TableChange.DropConstraint drop && drop.constraint().text().equals(table.primaryKeyName()));
-        if (unlocks && isAlone && !replacesKey && actions.stream().noneMatch(SchemaLocks::needsUnlockedTable)) {
+        boolean replacesKey = actions.stream()
+                .anyMatch(action -> action instanceof TableChange.DropConstraint drop
+                        && drop.constraint().text().equals(table.primaryKeyName()));
+        if (unlocks
+                && isAlone
+                && !replacesKey
+                && actions.stream().noneMatch(SchemaLocks::needsUnlockedTable)) {
             return;
         }
         throw SqlError.of(

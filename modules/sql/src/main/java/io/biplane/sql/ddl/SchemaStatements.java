@@ -160,7 +160,10 @@ public final class SchemaStatements {
             ColumnObjects objects,
             KvTransaction transaction,
             SchemaSession session) {
-        TableDescriptor model = session.locks().created(TableDefinitions.describe(create, objects, session.settings()), create.parameters());
+        TableDescriptor model = session.locks()
+                .created(
+                        TableDefinitions.describe(create, objects, session.settings()),
+                        create.parameters());
         return NewObject.place(
                         store,
                         transaction,

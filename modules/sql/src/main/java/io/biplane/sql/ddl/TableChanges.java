@@ -152,11 +152,14 @@ public final class TableChanges {
     }
 
     public Promise<Outcome> begin(TableChange change) {
-        List<TableDescriptor> tables = targets(change, withOwnIndexes(change), session.path()).stream()
-                .map(table -> catalog.table(table.id()).orElseThrow())
-                .toList();
-        Optional<PendingChange> other =
-                tables.stream().flatMap(table -> table.change().stream()).filter(pending -> pending.jobId() != PendingChange.UNCOMMITTED).findFirst();
+        List<TableDescriptor> tables =
+                targets(change, withOwnIndexes(change), session.path()).stream()
+                        .map(table -> catalog.table(table.id()).orElseThrow())
+                        .toList();
+        Optional<PendingChange> other = tables.stream()
+                .flatMap(table -> table.change().stream())
+                .filter(pending -> pending.jobId() != PendingChange.UNCOMMITTED)
+                .findFirst();
         if (other.isPresent()) {
             return Promise.ready(new Blocked(other.get().jobId()));
         }
@@ -176,7 +179,14 @@ public final class TableChanges {
         OpenChange own = new OpenChange(table);
         own.checkOpen();
         TableDescriptor draft = own.draft();
-        return new TableChanges(store, transaction, session, catalog.with(draft), jobs, made, Optional.of(own))
+        return new TableChanges(
+                        store,
+                        transaction,
+                        session,
+                        catalog.with(draft),
+                        jobs,
+                        made,
+                        Optional.of(own))
                 .begin(change, List.of(draft));
     }
 
@@ -185,7 +195,9 @@ public final class TableChanges {
         CatalogSnapshot all = catalog;
         if (!session.isAlone() && !(change instanceof TableChange.Alter)) {
             for (TableDescriptor table : catalog.tables()) {
-                if (table.change().filter(own -> own.jobId() == PendingChange.UNCOMMITTED).isPresent()) {
+                if (table.change()
+                        .filter(own -> own.jobId() == PendingChange.UNCOMMITTED)
+                        .isPresent()) {
                     all = all.with(new OpenChange(table).draft());
                 }
             }
@@ -273,12 +285,15 @@ public final class TableChanges {
         List<Action> earlier = open.map(OpenChange::deferred).orElse(List.of());
         additions.follow(earlier);
         collect.accept(additions);
-        List<Action> own = additions.deferred().stream().filter(action -> !earlier.contains(action)).toList();
+        List<Action> own = additions.deferred().stream()
+                .filter(action -> !earlier.contains(action))
+                .toList();
         if (additions.isEmpty() && own.isEmpty()) {
             return Promise.ready(new Done(false));
         }
         boolean waits = open.filter(earlierOnes -> own.stream()
-                        .anyMatch(action -> earlierOnes.mustFollow(action) || earlierOnes.dropsPrimaryKey(action)))
+                        .anyMatch(action -> earlierOnes.mustFollow(action)
+                                || earlierOnes.dropsPrimaryKey(action)))
                 .isPresent();
         return additions.isEmpty() && !waits
                 ? edit(table, change, editor -> own.forEach(editor::apply))
@@ -318,11 +333,15 @@ public final class TableChanges {
         }
         TableDescriptor started = additions.started(List.of());
         // What the transaction has dropped is not published.
-        TableEditor editor = editor(open.map(own -> own.merge(started, List.of())).orElse(started));
+        TableEditor editor =
+                editor(open.map(own -> own.merge(started, List.of())).orElse(started));
         editor.replace(editor.table().toBuilder()
-                .constraints(editor.table().constraints().withAll(editor.table().change().orElseThrow().added()))
+                .constraints(editor.table()
+                        .constraints()
+                        .withAll(editor.table().change().orElseThrow().added()))
                 .build());
-        boolean awaitsKey = open.isPresent() && started.change().orElseThrow().otherKey().isEmpty();
+        boolean awaitsKey =
+                open.isPresent() && started.change().orElseThrow().otherKey().isEmpty();
         KvSavepoint savepoint = transaction.savepoint();
         try {
             editor.publish(List.of());
@@ -358,7 +377,8 @@ public final class TableChanges {
 
     private Outcome store(TableEditor editor, TableChange change) {
         open.ifPresent(own -> editor.replace(own.merge(
-                editor.table(), change instanceof TableChange.Alter alter ? alter.actions() : List.of())));
+                editor.table(),
+                change instanceof TableChange.Alter alter ? alter.actions() : List.of())));
         editor.store();
         TableDescriptor table = editor.table();
         if (table.change().isEmpty()) {
@@ -397,7 +417,8 @@ public final class TableChanges {
 
     private Promise<Unit> truncate(TableDescriptor table) {
         if (table.change().isPresent()) {
-            throw OpenChange.refused("cannot perform TRUNCATE on \"" + table.name() + "\" which has a schema change in this transaction");
+            throw OpenChange.refused("cannot perform TRUNCATE on \"" + table.name()
+                    + "\" which has a schema change in this transaction");
         }
         TreeMap<Long, Long> newIds = new TreeMap<>();
         long nextId = table.nextIndexId();

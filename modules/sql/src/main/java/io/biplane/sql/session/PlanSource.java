@@ -1,6 +1,5 @@
 package io.biplane.sql.session;
 
-import java.util.function.Function;
 import io.biplane.base.async.Promise;
 import io.biplane.base.buggify.Buggify;
 import io.biplane.base.buggify.BuggifyPoint;
@@ -27,6 +26,7 @@ import io.biplane.sql.typing.Parameters;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Where a session's plans come from: the server's cache, or binder and planner. Stateless. */
 final class PlanSource {
@@ -149,7 +149,9 @@ final class PlanSource {
                     Optional<CatalogSnapshot> leased = used.leasedCatalog(newest);
                     return leased.isEmpty()
                             ? Promise.failed(error)
-                            : planner.apply(leased).then(compiled -> check(used.areUsedOrCurrent(compiled.plan().tables(), newest)));
+                            : planner.apply(leased)
+                                    .then(compiled -> check(used.areUsedOrCurrent(
+                                            compiled.plan().tables(), newest)));
                 });
     }
 

@@ -168,39 +168,43 @@ final class QueryRunner {
      */
     private Promise<StatementResult> inTransaction(Run run, int attempt) {
         PlanSource.Request request = run.request();
-        return plans.within(transaction, catalog -> plans.plan(request, catalog, run.work())).flatMap(compiled -> {
-            PhysicalPlan plan = compiled.plan();
-            TransactionScope.Open open =
-                    transaction.open().orElseThrow(SqlSession.CLOSED::toException);
-            PlanSource.checkColumns(request.described(), compiled.columns());
-            checkMayRun(compiled, request.statement(), open.isReadOnly());
-            transaction.uses(plan.tables(), server.catalogCache().newestKnown());
-            KvTransaction kv = new CountingTransaction(
-                    attempt == 0
-                            ? transaction.nextStatement(variables, compiled.locks())
-                            : open.kv(),
-                    bounds.resources(run.work()));
-            guard(transaction.toGuard(plan), kv);
-            server.catalogStore().guardConverting(kv, plan.tables());
-            server.catalogStore().readBy(kv, plan.tables());
-            KvSavepoint start = kv.savepoint();
-            Promise<StatementResult> result = execute(
-                            run, compiled, transaction.changedCatalog(), kv, false)
-                    .flatMap(outcome -> plan.isWrite()
-                            ? kv.lockWrites().map(_ -> outcome)
-                            : Promise.ready(outcome))
-                    .flatMap(outcome -> checkPartitions(plan, kv, run.work()).map(_ -> outcome))
-                    .recover(SqlError.class, error -> confirmed(error, plan, kv, run.work()))
-                    .map(outcome -> {
-                        if (compiled.skipsLocked()) {
-                            start.forgetReads();
-                        }
-                        return result(compiled, request.statement(), outcome, run.work());
-                    })
-                    .recover(SqlError.class, error -> retryFrom(start, run, attempt, error));
-            result.onComplete(outcome -> start.release());
-            return result;
-        });
+        return plans.within(transaction, catalog -> plans.plan(request, catalog, run.work()))
+                .flatMap(compiled -> {
+                    PhysicalPlan plan = compiled.plan();
+                    TransactionScope.Open open =
+                            transaction.open().orElseThrow(SqlSession.CLOSED::toException);
+                    PlanSource.checkColumns(request.described(), compiled.columns());
+                    checkMayRun(compiled, request.statement(), open.isReadOnly());
+                    transaction.uses(plan.tables(), server.catalogCache().newestKnown());
+                    KvTransaction kv = new CountingTransaction(
+                            attempt == 0
+                                    ? transaction.nextStatement(variables, compiled.locks())
+                                    : open.kv(),
+                            bounds.resources(run.work()));
+                    guard(transaction.toGuard(plan), kv);
+                    server.catalogStore().guardConverting(kv, plan.tables());
+                    server.catalogStore().readBy(kv, plan.tables());
+                    KvSavepoint start = kv.savepoint();
+                    Promise<StatementResult> result = execute(
+                                    run, compiled, transaction.changedCatalog(), kv, false)
+                            .flatMap(outcome -> plan.isWrite()
+                                    ? kv.lockWrites().map(_ -> outcome)
+                                    : Promise.ready(outcome))
+                            .flatMap(outcome ->
+                                    checkPartitions(plan, kv, run.work()).map(_ -> outcome))
+                            .recover(
+                                    SqlError.class, error -> confirmed(error, plan, kv, run.work()))
+                            .map(outcome -> {
+                                if (compiled.skipsLocked()) {
+                                    start.forgetReads();
+                                }
+                                return result(compiled, request.statement(), outcome, run.work());
+                            })
+                            .recover(
+                                    SqlError.class, error -> retryFrom(start, run, attempt, error));
+                    result.onComplete(outcome -> start.release());
+                    return result;
+                });
     }
 
     /** Fails with 40001 if the plan may have missed the rows of a region that has been added. */
@@ -550,7 +554,12 @@ final class QueryRunner {
     }
 
     private void checkMayRun(CompiledPlan compiled, Statement statement, boolean isReadOnly) {
-        compiled.restrictions().check(variables, () -> transaction.open().isPresent() ? transaction.isolation() : view.settings().defaultIsolation());
+        compiled.restrictions()
+                .check(
+                        variables,
+                        () -> transaction.open().isPresent()
+                                ? transaction.isolation()
+                                : view.settings().defaultIsolation());
         boolean isWrite = compiled.plan().isWrite();
         if (isReadOnly && (isWrite || !compiled.locks().isEmpty())) {
             String what = isWrite

@@ -1,11 +1,10 @@
 package io.biplane.sql.session;
 
-import java.util.function.Supplier;
-import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.ast.Isolation;
 import io.biplane.sql.ast.Query;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.bind.BoundStatement;
+import io.biplane.sql.catalog.ColumnDescriptor;
 import io.biplane.sql.catalog.Securable;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
@@ -18,6 +17,7 @@ import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -28,11 +28,15 @@ import java.util.regex.Pattern;
  * @param changedTwice a table that several parts of the statement change
  * @param locksAll whether it has a locking clause, and neither WHERE nor LIMIT
  * @param readsInternals whether it names an internal table that is not meant for production
- * @param checksOtherFamily whether it updates a column under a CHECK that also reads a column family
- *     which it does not write
+ * @param checksOtherFamily whether it updates a column under a CHECK that also reads a column
+ *     family which it does not write
  */
 @NullMarked
-record Restrictions(Optional<String> changedTwice, boolean locksAll, boolean readsInternals, boolean checksOtherFamily) {
+record Restrictions(
+        Optional<String> changedTwice,
+        boolean locksAll,
+        boolean readsInternals,
+        boolean checksOtherFamily) {
     private static final List<String> INTERNAL_SCHEMAS = List.of("crdb_internal", "system");
     private static final List<String> FOR_PRODUCTION =
             List.of("cluster_locks", "cluster_queries", "cluster_sessions");
@@ -60,13 +64,14 @@ record Restrictions(Optional<String> changedTwice, boolean locksAll, boolean rea
         TableDescriptor table = change.table();
         List<ColumnDescriptor> written = (switch (change) {
                     case BoundStatement.Update update -> Optional.of(update.assigned());
-                    case BoundStatement.Insert insert -> insert.update().map(BoundStatement.ConflictUpdate::assigned);
+                    case BoundStatement.Insert insert ->
+                        insert.update().map(BoundStatement.ConflictUpdate::assigned);
                     case BoundStatement.Delete _ -> Optional.<BoundStatement.Assigned>empty();
                 })
                 .stream()
-                .flatMap(assigned -> assigned.sets().stream())
-                .map(set -> table.column(set.ordinal()))
-                .toList();
+                        .flatMap(assigned -> assigned.sets().stream())
+                        .map(set -> table.column(set.ordinal()))
+                        .toList();
         return table.constraints().checks().stream()
                 .map(check -> check.columnIds().stream()
                         .map(id -> table.ordinalOfId(id).orElseThrow())
@@ -76,7 +81,8 @@ record Restrictions(Optional<String> changedTwice, boolean locksAll, boolean rea
                         .toList())
                 .filter(read -> read.stream().anyMatch(written::contains))
                 .flatMap(List::stream)
-                .anyMatch(read -> written.stream().noneMatch(column -> column.family().equals(read.family())));
+                .anyMatch(read -> written.stream()
+                        .noneMatch(column -> column.family().equals(read.family())));
     }
 
     private static boolean isPlainInsert(BoundStatement.Change change) {

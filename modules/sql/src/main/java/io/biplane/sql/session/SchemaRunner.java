@@ -1,17 +1,12 @@
 package io.biplane.sql.session;
 
-import io.biplane.sql.exec.CommitResult;
-import io.biplane.sql.parse.Unparser;
-import io.biplane.sql.ddl.OpenChange;
-import io.biplane.sql.ddl.SchemaLocks;
-import io.biplane.sql.ddl.CatalogStore;
-import io.biplane.sql.admin.TableRelease;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.RegionPort;
 import io.biplane.sql.admin.SchemaJobs;
+import io.biplane.sql.admin.TableRelease;
 import io.biplane.sql.ast.ObjectStatement;
 import io.biplane.sql.ast.PrivilegeStatement;
 import io.biplane.sql.ast.ShowDefinitions;
@@ -21,24 +16,29 @@ import io.biplane.sql.bind.BoundStatement;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.RowTtl;
+import io.biplane.sql.ddl.CatalogStore;
 import io.biplane.sql.ddl.CopiedRows;
 import io.biplane.sql.ddl.GrantTargets;
 import io.biplane.sql.ddl.IntegerTypes;
+import io.biplane.sql.ddl.OpenChange;
 import io.biplane.sql.ddl.PrivilegeChanges;
 import io.biplane.sql.ddl.PrivilegeListing;
 import io.biplane.sql.ddl.SchemaChanger;
+import io.biplane.sql.ddl.SchemaLocks;
 import io.biplane.sql.ddl.SchemaSession;
 import io.biplane.sql.ddl.SchemaStatements;
 import io.biplane.sql.ddl.TableChanges;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
+import io.biplane.sql.exec.CommitResult;
 import io.biplane.sql.exec.CountingTransaction;
 import io.biplane.sql.exec.KvConnection;
 import io.biplane.sql.exec.KvTransaction;
 import io.biplane.sql.exec.StatementBounds;
 import io.biplane.sql.exec.TxnOptions;
 import io.biplane.sql.exec.WorkCounters;
+import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.privilege.Principal;
 import io.biplane.sql.privilege.SystemPrivilege;
 import io.biplane.sql.scalar.EvalContext;
@@ -119,9 +119,12 @@ final class SchemaRunner {
                 variables.isOn("sql_safe_updates"),
                 transaction.open().isEmpty(),
                 new SchemaLocks(
-                        variables.has(SessionVariables.LOCKS_NEW_TABLES) && variables.isOn(SessionVariables.LOCKS_NEW_TABLES),
-                        server.environment().release().isAtLeast(SchemaLocks.UNLOCKS_SINCE) && controlPlane.unlocksSchema()),
-                () -> bounds.cancellation().orCancelled(controlPlane.awaitLeases(TableRelease.NONE)),
+                        variables.has(SessionVariables.LOCKS_NEW_TABLES)
+                                && variables.isOn(SessionVariables.LOCKS_NEW_TABLES),
+                        server.environment().release().isAtLeast(SchemaLocks.UNLOCKS_SINCE)
+                                && controlPlane.unlocksSchema()),
+                () -> bounds.cancellation()
+                        .orCancelled(controlPlane.awaitLeases(TableRelease.NONE)),
                 names -> endLeasesOn(names, mayHoldLocks()),
                 controlPlane.droppedData(),
                 regions(),
@@ -192,11 +195,13 @@ final class SchemaRunner {
                 transaction.nextStatement(variables), bounds.resources(work));
         return authorized(statements(), statement, kv)
                 .flatMap(buffered -> switch (buffered.outcome()) {
-                    case TableChanges.Pending pending -> changer(pending, Optional.of(kv)).run().map(_ -> buffered);
+                    case TableChanges.Pending pending ->
+                        changer(pending, Optional.of(kv)).run().map(_ -> buffered);
                     // Its snapshot will never show the end of that change.
                     case TableChanges.Blocked blocked ->
-                        waitBehind(blocked).<Buffered>flatMap(_ -> Promise.failed(
-                                TransactionScope.restart("another schema change of the table is in progress")));
+                        waitBehind(blocked)
+                                .<Buffered>flatMap(_ -> Promise.failed(TransactionScope.restart(
+                                        "another schema change of the table is in progress")));
                     case TableChanges.Done _, TableChanges.AtCommit _ -> Promise.ready(buffered);
                 })
                 .flatMap(buffered -> statements().catalog(kv).map(catalog -> {
@@ -214,7 +219,9 @@ final class SchemaRunner {
         CatalogSnapshot catalog = transaction.changedCatalog().orElseThrow();
         SortedMap<Long, String> statements = transaction.statementsForJobs();
         List<QualifiedName> names = transaction.possiblyReusedNames();
-        Promise<List<TableChanges.Pending>> prepared = (names.isEmpty() ? Promise.done() : endLeasesOn(names, mayHoldLocks()))
+        Promise<List<TableChanges.Pending>> prepared = (names.isEmpty()
+                        ? Promise.done()
+                        : endLeasesOn(names, mayHoldLocks()))
                 .map(_ -> createJobs(kv, catalog, statements))
                 .recover(SqlError.class, error -> {
                     kv.rollback();
@@ -222,7 +229,9 @@ final class SchemaRunner {
                 });
         return unmarkAfter(prepared.flatMap(jobs -> bounds.awaitChange(
                 SCHEMA_CHANGE,
-                commitChange(kv).flatMap(tables -> completeAll(jobs).andThen(() -> controlPlane.tellOfTables(hasReplaced, tables))))));
+                commitChange(kv)
+                        .flatMap(tables -> completeAll(jobs)
+                                .andThen(() -> controlPlane.tellOfTables(hasReplaced, tables))))));
     }
 
     private List<TableChanges.Pending> createJobs(
@@ -233,7 +242,8 @@ final class SchemaRunner {
                 .ifPresent(table -> {
                     OpenChange.checkComplete(table);
                     boolean isPublished = !table.change().orElseThrow().isAdding();
-                    long jobId = controlPlane.schemaJobs()
+                    long jobId = controlPlane
+                            .schemaJobs()
                             .map(jobs -> jobs.create(kv, id, description, isPublished))
                             .orElse(0L);
                     SchemaChanger.reassign(store, kv, table, jobId);
@@ -248,15 +258,19 @@ final class SchemaRunner {
      */
     private Promise<Unit> completeAll(List<TableChanges.Pending> jobs) {
         List<SqlError> failures = new ArrayList<>();
-        return Async.each(jobs, job -> complete(job).recover(SqlError.class, error -> {
-                    failures.add(error);
-                    return Promise.done();
-                }))
+        return Async.each(
+                        jobs,
+                        job -> complete(job).recover(SqlError.class, error -> {
+                            failures.add(error);
+                            return Promise.done();
+                        }))
                 .then(_ -> failures.stream().findFirst().ifPresent(error -> {
                     throw SqlError.of(
                                     SqlState.COMMITTED_WITH_SCHEMA_CHANGE_FAILURE,
-                                    "transaction committed but schema change aborted with error: (" + error.code() + "): " + error.message())
-                            .hint("Some of the non-DDL statements may have committed successfully, but some of the DDL statement(s) failed.")
+                                    "transaction committed but schema change aborted with error: ("
+                                            + error.code() + "): " + error.message())
+                            .hint(
+                                    "Some of the non-DDL statements may have committed successfully, but some of the DDL statement(s) failed.")
                             .toException();
                 }));
     }
@@ -314,12 +328,7 @@ final class SchemaRunner {
                 .catalog(kv)
                 .then(catalog -> view.worksOn(List.of(), Optional.of(catalog)))
                 .flatMap(catalog -> new TableChanges(
-                                store,
-                                kv,
-                                session(),
-                                catalog,
-                                jobs,
-                                transaction.madeTables())
+                                store, kv, session(), catalog, jobs, transaction.madeTables())
                         .begin(change))
                 .map(outcome -> new Buffered(change.tag(), outcome));
     }
@@ -420,7 +429,8 @@ final class SchemaRunner {
 
     private Promise<?> commitCatalog(KvTransaction kv) {
         return kv.commit().then(result -> {
-            if (result instanceof CommitResult.Committed || result instanceof CommitResult.GuardFailed) {
+            if (result instanceof CommitResult.Committed
+                    || result instanceof CommitResult.GuardFailed) {
                 server.catalogCache().invalidate();
             }
             TransactionScope.error(result).ifPresent(error -> {
@@ -448,8 +458,8 @@ final class SchemaRunner {
     }
 
     /**
-     * Follows the end of a transaction. If its change has not committed, every statement
-     * on those tables would go on reading their descriptors, perhaps in another region.
+     * Follows the end of a transaction. If its change has not committed, every statement on those
+     * tables would go on reading their descriptors, perhaps in another region.
      */
     <T> Promise<T> unmarkAfter(Promise<T> end) {
         return end.recover(SqlError.class, error -> unmark().flatMap(_ -> Promise.<T>failed(error)))

@@ -1,11 +1,11 @@
 package io.biplane.sql.session;
 
-import io.biplane.sql.admin.TableRelease;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.DroppedData;
+import io.biplane.sql.admin.TableRelease;
 import io.biplane.sql.ddl.ChangeHost;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvConnection;

@@ -1,7 +1,7 @@
 package io.biplane.sql.session;
 
-import io.biplane.sql.admin.TableLeases;
 import io.biplane.sql.admin.ControlPlane;
+import io.biplane.sql.admin.TableLeases;
 import io.biplane.sql.exec.KvConnection;
 import io.biplane.sql.exec.TimeSlice;
 import io.biplane.sql.flow.FlowPort;
@@ -16,9 +16,17 @@ import io.biplane.sql.flow.FlowPort;
  * @param leases make schema changes wait for the session
  */
 public record SessionPorts(
-        KvConnection kv, FlowPort flows, ControlPlane controlPlane, TimeSlice.Yielding yielding, TableLeases leases) {
+        KvConnection kv,
+        FlowPort flows,
+        ControlPlane controlPlane,
+        TimeSlice.Yielding yielding,
+        TableLeases leases) {
     /** Of a session that no schema change waits for. */
-    public SessionPorts(KvConnection kv, FlowPort flows, ControlPlane controlPlane, TimeSlice.Yielding yielding) {
+    public SessionPorts(
+            KvConnection kv,
+            FlowPort flows,
+            ControlPlane controlPlane,
+            TimeSlice.Yielding yielding) {
         this(kv, flows, controlPlane, yielding, TableLeases.NONE);
     }
 

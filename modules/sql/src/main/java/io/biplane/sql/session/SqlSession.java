@@ -13,7 +13,6 @@ import io.biplane.sql.ast.RangeStatement;
 import io.biplane.sql.ast.RecoveryStatement;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.StatusStatement;
-import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.ddl.SchemaStatements;
 import io.biplane.sql.error.Notice;
 import io.biplane.sql.error.SqlError;

@@ -1,6 +1,5 @@
 package io.biplane.sql.session;
 
-import java.util.function.Function;
 import io.biplane.base.async.Promise;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Timestamp;
@@ -19,13 +18,11 @@ import io.biplane.sql.ast.RecoveryStatement;
 import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.Statement.ExplainOption;
 import io.biplane.sql.ast.StatusStatement;
-import io.biplane.sql.ast.TableChange;
 import io.biplane.sql.ast.ZoneStatement;
 import io.biplane.sql.bind.Binder;
 import io.biplane.sql.bind.TableNames;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.DatabaseDescriptor;
-import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.ddl.SchemaStatements;
 import io.biplane.sql.error.SqlError;
@@ -49,6 +46,7 @@ import io.biplane.sql.variable.SessionVariables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Runs the statements of one session that need more than the session's own state. */
 final class StatementRunner {
@@ -195,9 +193,12 @@ final class StatementRunner {
     }
 
     private Promise<CompiledPlan> planned(
-            PlanSource.Request request, WorkCounters work, Function<Optional<CatalogSnapshot>, Promise<CompiledPlan>> planner) {
+            PlanSource.Request request,
+            WorkCounters work,
+            Function<Optional<CatalogSnapshot>, Promise<CompiledPlan>> planner) {
         return past.ownTime(request.statement())
-                .map(at -> past.begin(at, work).flatMap(then -> planner.apply(Optional.of(then.catalog()))))
+                .map(at -> past.begin(at, work)
+                        .flatMap(then -> planner.apply(Optional.of(then.catalog()))))
                 .orElseGet(() -> plans.within(transaction, planner));
     }
 

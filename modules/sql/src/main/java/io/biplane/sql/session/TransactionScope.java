@@ -1,8 +1,7 @@
 package io.biplane.sql.session;
 
-import java.util.SortedMap;
-import io.biplane.sql.admin.TableLeases;
 import io.biplane.base.async.Promise;
+import io.biplane.sql.admin.TableLeases;
 import io.biplane.sql.ast.Isolation;
 import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.QualifiedName;
@@ -23,9 +22,9 @@ import io.biplane.sql.variable.SessionVariables;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -47,7 +46,8 @@ final class TransactionScope {
      * @param hasReplaced whether more has happened than that tables were made
      * @param statements by table id, those that have left work for a job
      */
-    record Changed(CatalogSnapshot catalog, boolean hasReplaced, SortedMap<Long, String> statements) {}
+    record Changed(
+            CatalogSnapshot catalog, boolean hasReplaced, SortedMap<Long, String> statements) {}
 
     /** What ROLLBACK TO restores here. */
     record Mark(
@@ -129,7 +129,8 @@ final class TransactionScope {
     void uses(List<TableDescriptor> tables, CatalogSnapshot catalog) {
         hasQueried = true;
         // One that has changed the catalog has read it at its own instant.
-        if (changedCatalog().isEmpty() && !usedTables.add(tables, catalog, isolation == Isolation.SERIALIZABLE)) {
+        if (changedCatalog().isEmpty()
+                && !usedTables.add(tables, catalog, isolation == Isolation.SERIALIZABLE)) {
             throw restart(SCHEMA_CHANGED).toException();
         }
     }
@@ -220,12 +221,15 @@ final class TransactionScope {
     }
 
     void catalogChanged(CatalogSnapshot catalog, boolean isReplacing) {
-        changed = Optional.of(new Changed(catalog, isReplacing || hasReplaced(), statementsForJobs()));
+        changed = Optional.of(
+                new Changed(catalog, isReplacing || hasReplaced(), statementsForJobs()));
     }
 
     /** Follows {@link #catalogChanged} if the statement needs a job after the commit. */
     void leavesForJob(long tableId, String statement) {
-        changed.orElseThrow().statements().merge(tableId, statement, (earlier, next) -> earlier + "; " + next);
+        changed.orElseThrow()
+                .statements()
+                .merge(tableId, statement, (earlier, next) -> earlier + "; " + next);
     }
 
     /** A copy of {@link Changed#statements}. */
@@ -234,9 +238,9 @@ final class TransactionScope {
     }
 
     /**
-     * Precedes a schema change within the transaction. That reads the catalog, and so conflicts with
-     * every other change; its leases would only make it wait for itself. Source of the refusal:
-     * CockroachDB "Read Committed Transactions", known limitations.
+     * Precedes a schema change within the transaction. That reads the catalog, and so conflicts
+     * with every other change; its leases would only make it wait for itself. Source of the
+     * refusal: CockroachDB "Read Committed Transactions", known limitations.
      */
     void beginSchemaChange() {
         if (isolation() == Isolation.READ_COMMITTED && readTables.hasWritten()) {
@@ -422,9 +426,7 @@ final class TransactionScope {
                     "AS OF SYSTEM TIME specified with READ WRITE mode",
                     position);
         }
-        if (!isReadOnly
-                && hasQueried
-                && open.filter(Open::isReadOnly).isPresent()) {
+        if (!isReadOnly && hasQueried && open.filter(Open::isReadOnly).isPresent()) {
             throw new SqlException(
                     SqlState.ACTIVE_TRANSACTION,
                     "transaction read-write mode must be set before any query",

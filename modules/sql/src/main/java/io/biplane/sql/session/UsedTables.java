@@ -92,12 +92,14 @@ final class UsedTables {
         List<TableDescriptor> outdated =
                 used.values().stream().filter(table -> !newest.isCurrent(table)).toList();
         return matching.filter(old -> !outdated.isEmpty()
-                && outdated.stream().allMatch(table -> old.isCurrent(table) && leases.covers(table)));
+                && outdated.stream()
+                        .allMatch(table -> old.isCurrent(table) && leases.covers(table)));
     }
 
     /** Whether each of these is in use already, or has not changed. */
     boolean areUsedOrCurrent(List<TableDescriptor> tables, CatalogSnapshot newest) {
-        return tables.stream().allMatch(table -> newest.isCurrent(table) || used.containsKey(name(table)));
+        return tables.stream()
+                .allMatch(table -> newest.isCurrent(table) || used.containsKey(name(table)));
     }
 
     /** A row must not be older than its table. */
@@ -117,7 +119,8 @@ final class UsedTables {
     private boolean wasReadableAtFirst(TableDescriptor table) {
         return atFirst.filter(all -> all.database(table.databaseId()).isPresent())
                 .filter(all -> all.table(table.id())
-                        .or(() -> all.table(table.databaseId(), table.info().schema(), table.name()))
+                        .or(() ->
+                                all.table(table.databaseId(), table.info().schema(), table.name()))
                         .map(then -> hasDataFor(then, table))
                         .orElseGet(() -> table.indexes().isEmpty()))
                 .isPresent();
@@ -128,7 +131,9 @@ final class UsedTables {
         return then.id() == now.id()
                 && (then.version() == now.version()
                         || then.primaryIndexId() == now.primaryIndexId()
-                                && then.constraints().all().containsAll(now.constraints().all())
+                                && then.constraints()
+                                        .all()
+                                        .containsAll(now.constraints().all())
                                 && now.columns().stream()
                                         .filter(ColumnDescriptor::isPublic)
                                         .allMatch(then.columns()::contains)

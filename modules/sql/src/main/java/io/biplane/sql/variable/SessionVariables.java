@@ -1,6 +1,5 @@
 package io.biplane.sql.variable;
 
-import java.util.TreeSet;
 import io.biplane.sql.admin.TenantIdentity;
 import io.biplane.sql.ast.Isolation;
 import io.biplane.sql.ast.Query.Name;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**

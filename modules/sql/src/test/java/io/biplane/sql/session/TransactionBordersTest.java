@@ -101,7 +101,8 @@ class TransactionBordersTest {
 
     private void assertLeavesAnIndexToItsCommit(String change) {
         String anyInvalid = "SELECT 1 / count(*) FROM pg_index WHERE NOT indisvalid";
-        assertThat(run(session, "BEGIN; " + change + "; " + anyInvalid + "; COMMIT")).isEmpty();
+        assertThat(run(session, "BEGIN; " + change + "; " + anyInvalid + "; COMMIT"))
+                .isEmpty();
         assertThat(run(session, anyInvalid)).contains(SqlState.DIVISION_BY_ZERO);
     }
 

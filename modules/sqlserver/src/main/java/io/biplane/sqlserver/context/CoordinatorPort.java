@@ -1,10 +1,10 @@
 package io.biplane.sqlserver.context;
 
-import io.biplane.sql.admin.TableRelease;
 import io.biplane.base.async.Promise;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.TenantId;
+import io.biplane.sql.admin.TableRelease;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sqlserver.files.FileReply;
 import io.biplane.sqlserver.files.FileRequest;
@@ -60,14 +60,15 @@ public interface CoordinatorPort {
 
     /**
      * A descriptor has been replaced, or a user dropped: as {@link RefreshOwn}, and answered when
-     * each of these servers has read it and its sessions have released {@code tables}. The answer is a
-     * refusal if a lease has expired instead. Source: CockroachDB
+     * each of these servers has read it and its sessions have released {@code tables}. The answer
+     * is a refusal if a lease has expired instead. Source: CockroachDB
      * {@code lease.Manager.WaitForOneVersion}.
      *
      * @param virtualCluster its name, for the trace
      * @param leases time of the hybrid clock in nanoseconds at which each node's lease expires
      */
-    record WaitForOneVersion(String virtualCluster, SortedMap<NodeId, Long> leases, TableRelease tables)
+    record WaitForOneVersion(
+            String virtualCluster, SortedMap<NodeId, Long> leases, TableRelease tables)
             implements Request {}
 
     /**

@@ -1,10 +1,9 @@
 package io.biplane.sqlserver.control;
 
-import io.biplane.settings.registry.SettingScope;
-import io.biplane.settings.registry.Setting;
-import io.biplane.sql.admin.TableRelease;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
+import io.biplane.settings.registry.Setting;
+import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.admin.DroppedData;
@@ -16,6 +15,7 @@ import io.biplane.sql.admin.RecoveryPort;
 import io.biplane.sql.admin.RegionPort;
 import io.biplane.sql.admin.SchemaJobs;
 import io.biplane.sql.admin.StatusPort;
+import io.biplane.sql.admin.TableRelease;
 import io.biplane.sql.admin.ZonePort;
 import io.biplane.sql.ast.AlterCapabilities;
 import io.biplane.sql.ast.ControlStatement;
@@ -50,7 +50,8 @@ import java.util.function.Supplier;
  */
 public final class NodeControlPlane
         implements ControlPlane, ControlStatement.Handler<Promise<ControlReply>> {
-    private static final Setting<Boolean> AUTO_UNLOCK = Setting.bool("sql.schema.auto_unlock.enabled", SettingScope.APPLICATION);
+    private static final Setting<Boolean> AUTO_UNLOCK =
+            Setting.bool("sql.schema.auto_unlock.enabled", SettingScope.APPLICATION);
 
     private ControlContext context;
     private final Supplier<Promise<Long>> userCheck;

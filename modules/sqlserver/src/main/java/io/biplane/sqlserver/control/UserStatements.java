@@ -1,11 +1,11 @@
 package io.biplane.sqlserver.control;
 
-import io.biplane.sql.admin.TableRelease;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.random.SimRandom;
 import io.biplane.sql.admin.ControlReply;
+import io.biplane.sql.admin.TableRelease;
 import io.biplane.sql.ast.AlterSessionDefault;
 import io.biplane.sql.ast.Query.Name;
 import io.biplane.sql.ast.SystemGrantStatement;
@@ -112,7 +112,8 @@ final class UserStatements {
     }
 
     private static Promise<ControlReply> awaitServers(ControlContext context) {
-        return LeaseHolders.awaitAfter("the change", context, TableRelease.NONE).map(_ -> ControlReply.Done.DONE);
+        return LeaseHolders.awaitAfter("the change", context, TableRelease.NONE)
+                .map(_ -> ControlReply.Done.DONE);
     }
 
     private static Promise<ControlReply> change(ControlContext context, Change change) {

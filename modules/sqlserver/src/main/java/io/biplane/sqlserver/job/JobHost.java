@@ -1,11 +1,11 @@
 package io.biplane.sqlserver.job;
 
-import io.biplane.sql.admin.TableRelease;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.key.Timestamp;
 import io.biplane.sql.admin.DroppedData;
+import io.biplane.sql.admin.TableRelease;
 import io.biplane.sql.ddl.ChangeHost;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.exec.KvTransaction;

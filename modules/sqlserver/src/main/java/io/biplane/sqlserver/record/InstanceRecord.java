@@ -15,7 +15,8 @@ import java.util.List;
  *     (cockroach#128283)
  * @param usesOldVersions whether its sessions still use tables in versions that have been replaced
  */
-public record InstanceRecord(ClusterVersion binary, long expiresAtNanos, boolean isDraining, boolean usesOldVersions) {
+public record InstanceRecord(
+        ClusterVersion binary, long expiresAtNanos, boolean isDraining, boolean usesOldVersions) {
     /** First version with {@link #isDraining}. */
     public static final ClusterVersion HAS_DRAINING = new ClusterVersion(24, 3);
 

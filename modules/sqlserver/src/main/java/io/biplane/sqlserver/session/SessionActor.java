@@ -1,6 +1,5 @@
 package io.biplane.sqlserver.session;
 
-import io.biplane.sqlserver.transaction.DescriptorLeases;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
@@ -44,6 +43,7 @@ import io.biplane.sqlserver.control.NodeControlPlane;
 import io.biplane.sqlserver.flow.FlowGateway;
 import io.biplane.sqlserver.flow.FlowProtocol;
 import io.biplane.sqlserver.timer.Timers;
+import io.biplane.sqlserver.transaction.DescriptorLeases;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import java.util.Optional;
@@ -162,7 +162,9 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
                                 statement,
                                 setup.server().name())));
         this.session = setup.sql()
-                .openSession(client.user().name(), new SessionPorts(kv, flows, plane, turns, client.leases()));
+                .openSession(
+                        client.user().name(),
+                        new SessionPorts(kv, flows, plane, turns, client.leases()));
         this.protocol = new ProtocolSession(session);
         SettingsSnapshot settings = setup.server().settings();
         session.setVariable(

@@ -1,9 +1,9 @@
 package io.biplane.sqlserver.system;
 
-import io.biplane.sql.admin.TableRelease;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.id.NodeId;
+import io.biplane.sql.admin.TableRelease;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlState;
 import io.biplane.sqlserver.context.ControlContext;
@@ -33,7 +33,8 @@ public final class LeaseHolders {
         return await(context, tables, true);
     }
 
-    private static Promise<Unit> await(ControlContext context, TableRelease tables, boolean isFirst) {
+    private static Promise<Unit> await(
+            ControlContext context, TableRelease tables, boolean isFirst) {
         return Transactions.run(context.kv(), reads -> LiveInstances.rows(context, reads))
                 .flatMap(instances -> {
                     TreeMap<NodeId, Long> leases = new TreeMap<>();
@@ -46,10 +47,12 @@ public final class LeaseHolders {
                         return Promise.done();
                     }
                     return context.coordinator()
-                            .ask(new CoordinatorPort.WaitForOneVersion(context.server().name(), leases, tables))
-                            .flatMap(expired -> expired.isPresent() && !tables.ids().isEmpty()
-                                    ? await(context, tables, false)
-                                    : Promise.done());
+                            .ask(new CoordinatorPort.WaitForOneVersion(
+                                    context.server().name(), leases, tables))
+                            .flatMap(expired ->
+                                    expired.isPresent() && !tables.ids().isEmpty()
+                                            ? await(context, tables, false)
+                                            : Promise.done());
                 });
     }
 
@@ -58,7 +61,8 @@ public final class LeaseHolders {
      *
      * @param change what was committed, for the message
      */
-    public static Promise<Unit> awaitAfter(String change, ControlContext context, TableRelease tables) {
+    public static Promise<Unit> awaitAfter(
+            String change, ControlContext context, TableRelease tables) {
         return await(context, tables)
                 .recover(
                         SqlError.class,

@@ -92,8 +92,7 @@ final class ClientSessions {
         this.kv = kv;
         this.sessionSetup = sessionSetup;
         this.keepAlive = new KeepAlive(setup.services().transport(), state);
-        this.sessionUsers =
-                new SessionUsers(state.tenant(), leases, state.users());
+        this.sessionUsers = new SessionUsers(state.tenant(), leases, state.users());
     }
 
     SessionUsers.Poll pollUsers() {
@@ -171,8 +170,7 @@ final class ClientSessions {
      */
     private void withUser(
             ConnectProtocol.ToServer request, String name, Consumer<Optional<UserRecord>> next) {
-        boolean mayBeCached = CACHES_USERS.in(state.settings())
-                && leases.held().isPresent();
+        boolean mayBeCached = CACHES_USERS.in(state.settings()) && leases.held().isPresent();
         Optional<UserRecord> cached = state.users().find(name, mayBeCached);
         if (cached.isPresent()) {
             next.accept(cached);

@@ -1,14 +1,13 @@
 package io.biplane.sqlserver.tenant;
 
-import io.biplane.kv.keys.TenantKeys;
 import io.biplane.base.async.Async;
-import java.util.TreeMap;
 import io.biplane.base.async.Promise;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
+import io.biplane.kv.keys.TenantKeys;
 import io.biplane.sqlserver.record.InstanceRecord;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.sqlserver.transaction.DescriptorLeases;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
@@ -26,8 +26,8 @@ import java.util.function.Function;
  * expires as that same read showed it. Source: CockroachDB {@code lease.Manager}, whose leases last
  * as long as the instance's session since v24.1.
  *
- * <p>State: the leases of each session, and who waits for commits that go by an old version. Called by the server and by its
- * sessions, on one thread.
+ * <p>State: the leases of each session, and who waits for commits that go by an old version. Called
+ * by the server and by its sessions, on one thread.
  */
 final class LeaseManager implements DescriptorLeases {
     private final TenantServerSetup setup;
@@ -50,7 +50,9 @@ final class LeaseManager implements DescriptorLeases {
     }
 
     DescriptorLeases.OfSession opened(long session) {
-        return sessions.computeIfAbsent(session, _ -> new SessionLeases(this, setup.storage(), TenantKeys.prefix(state.tenant())));
+        return sessions.computeIfAbsent(
+                session,
+                _ -> new SessionLeases(this, setup.storage(), TenantKeys.prefix(state.tenant())));
     }
 
     void ended(long session) {
@@ -120,14 +122,16 @@ final class LeaseManager implements DescriptorLeases {
                 .filter(InstanceRecord::usesOldVersions)
                 .map(own -> own.expiresAtNanos() - SqlInstance.INSTANCE_LIFE_NANOS)
                 .orElse(Long.MIN_VALUE);
-        sessions.values().forEach(session -> session.onRead(rows.leasable(), lease, renewedAtNanos));
+        sessions.values()
+                .forEach(session -> session.onRead(rows.leasable(), lease, renewedAtNanos));
         for (TenantServerProtocol.Refresh waiter : waiters) {
             List<Promise<?>> busy = sessions.values().stream()
                     .<Promise<?>>map(session -> session.released(waiter.tables(), rows.leasable()))
                     .toList();
             Async.each(busy, session -> session)
                     .then(_ -> {
-                        waiting.add(() -> waiter.replyTo().tell(new TenantServerProtocol.Refreshed(waiter.id())));
+                        waiting.add(() -> waiter.replyTo()
+                                .tell(new TenantServerProtocol.Refreshed(waiter.id())));
                         release();
                     })
                     .detach();

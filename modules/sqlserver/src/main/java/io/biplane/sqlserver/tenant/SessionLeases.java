@@ -4,7 +4,6 @@ import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Timestamp;
-import io.biplane.kv.api.KvRequest;
 import io.biplane.sql.admin.TableRelease;
 import io.biplane.sql.catalog.CatalogKeys;
 import io.biplane.sql.catalog.TableDescriptor;
@@ -61,7 +60,8 @@ final class SessionLeases implements DescriptorLeases.OfSession {
     public void hold(TableDescriptor table) {
         Key key = key(table.id());
         server.held()
-                .filter(lease -> !table.isConverting() && !isOutdated(key, table.version(), lease.versions()))
+                .filter(lease -> !table.isConverting()
+                        && !isOutdated(key, table.version(), lease.versions()))
                 .ifPresent(lease -> {
                     if (held.isEmpty()) {
                         expiration = lease.expiration();
@@ -95,7 +95,8 @@ final class SessionLeases implements DescriptorLeases.OfSession {
         if (held.isEmpty()) {
             return;
         }
-        if (held.entrySet().stream().noneMatch(one -> isOutdated(one.getKey(), one.getValue(), newest))) {
+        if (held.entrySet().stream()
+                .noneMatch(one -> isOutdated(one.getKey(), one.getValue(), newest))) {
             outdatedAtNanos = OptionalLong.empty();
         } else if (!isValid()) {
             release();
@@ -113,7 +114,8 @@ final class SessionLeases implements DescriptorLeases.OfSession {
 
     /** Completes when the session has let go of the outdated versions that it has of these. */
     Promise<Unit> released(TableRelease tables, DescriptorVersions newest) {
-        if (read.isEmpty() && held.isEmpty() || tables.ids().stream().noneMatch(id -> usesOutdated(id, newest))) {
+        if (read.isEmpty() && held.isEmpty()
+                || tables.ids().stream().noneMatch(id -> usesOutdated(id, newest))) {
             return Promise.done();
         }
         if (tables.isForced()) {
@@ -128,7 +130,9 @@ final class SessionLeases implements DescriptorLeases.OfSession {
         Key key = key(id);
         Long version = held.get(key);
         return version != null && isOutdated(key, version, newest)
-                || read.stream().anyMatch(table -> table.id() == id && isOutdated(key, table.version(), newest));
+                || read.stream()
+                        .anyMatch(table ->
+                                table.id() == id && isOutdated(key, table.version(), newest));
     }
 
     /** Also true if the table is gone, or no lease covers it. */
@@ -137,7 +141,8 @@ final class SessionLeases implements DescriptorLeases.OfSession {
     }
 
     private boolean isValid() {
-        return storage.clock().peek().wallNanos() + storage.maxOffsetNanos() < expiration.wallNanos();
+        return storage.clock().peek().wallNanos() + storage.maxOffsetNanos()
+                < expiration.wallNanos();
     }
 
     private Key key(long tableId) {

@@ -1,6 +1,5 @@
 package io.biplane.sqlserver.tenant;
 
-import java.util.function.BooleanSupplier;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
@@ -28,6 +27,7 @@ import io.biplane.sqlserver.transaction.KvPort;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * What a tenant server does on its own account: its row in {@code system.sql_instances}, and
@@ -53,7 +53,11 @@ final class SqlInstance {
     /** The row as this server last sent it; absent before the first write. */
     private Optional<byte[]> lastRow = Optional.empty();
 
-    SqlInstance(TenantServerSetup setup, ControlContext context, KvPort kv, BooleanSupplier usesOldVersions) {
+    SqlInstance(
+            TenantServerSetup setup,
+            ControlContext context,
+            KvPort kv,
+            BooleanSupplier usesOldVersions) {
         this.usesOldVersions = usesOldVersions;
         this.setup = setup;
         this.context = context;
@@ -96,7 +100,10 @@ final class SqlInstance {
         // behind.
         Timestamp now = setup.storage().clock().peek();
         InstanceRecord record = new InstanceRecord(
-                setup.binary(), now.wallNanos() + INSTANCE_LIFE_NANOS, isDraining, usesOldVersions.getAsBoolean());
+                setup.binary(),
+                now.wallNanos() + INSTANCE_LIFE_NANOS,
+                isDraining,
+                usesOldVersions.getAsBoolean());
         Key key = SystemTables.sqlInstance(context.server().tenant(), setup.node());
         // Now, on the clock that is furthest ahead.
         Timestamp sentBy = now.plusNanos(setup.storage().maxOffsetNanos());

@@ -194,7 +194,14 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         this.statistics = new StatisticsFlush(setup, state, kv, sql.statistics());
         this.drainer = new ServerDrainer(setup, state, instance, new DrainHands());
         this.sessions = new ClientSessions(
-                context, setup, state, kv, sessionSetup, leases, sleeps, drainer::refusesConnections);
+                context,
+                setup,
+                state,
+                kv,
+                sessionSetup,
+                leases,
+                sleeps,
+                drainer::refusesConnections);
     }
 
     private Promise<BatchReply> renewInstance(KvPort port) {

@@ -1,6 +1,5 @@
 package io.biplane.sqlserver.tenant;
 
-import io.biplane.sql.admin.TableRelease;
 import akka.actor.typed.ActorRef;
 
 import io.biplane.base.id.ClusterVersion;
@@ -9,6 +8,7 @@ import io.biplane.kernel.trace.TraceName;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.settings.registry.SettingsSnapshot;
+import io.biplane.sql.admin.TableRelease;
 import io.biplane.sqlserver.connect.ConnectProtocol;
 import io.biplane.sqlserver.context.CoordinatorClient;
 import io.biplane.sqlserver.drain.ServerDrain;
@@ -51,7 +51,8 @@ public final class TenantServerProtocol {
 
     /** Own rows changed somewhere: read them now, and answer once those tables are released. */
     @TraceName("tenant-server.refresh")
-    public record Refresh(long id, TableRelease tables, ActorRef<Refreshed> replyTo) implements Command {}
+    public record Refresh(long id, TableRelease tables, ActorRef<Refreshed> replyTo)
+            implements Command {}
 
     /** Own rows have been read after the request of that number. */
     @TraceName("tenant-server.refreshed")

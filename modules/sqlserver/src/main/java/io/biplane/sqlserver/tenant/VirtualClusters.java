@@ -1,6 +1,5 @@
 package io.biplane.sqlserver.tenant;
 
-import io.biplane.sql.admin.TableRelease;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.ChildFailed;
@@ -20,6 +19,7 @@ import io.biplane.kv.config.NodeView;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingScope;
+import io.biplane.sql.admin.TableRelease;
 import io.biplane.sqlserver.connect.RoutingTable;
 import io.biplane.sqlserver.drain.ServerDrain;
 import io.biplane.sqlserver.record.TenantRecord;
@@ -117,7 +117,10 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
      */
     @TraceName("virtual-clusters.refresh")
     public record Refresh(
-            long id, TenantId tenant, TableRelease tables, ActorRef<TenantServerProtocol.Refreshed> replyTo)
+            long id,
+            TenantId tenant,
+            TableRelease tables,
+            ActorRef<TenantServerProtocol.Refreshed> replyTo)
             implements Command {}
 
     /** Asks whether a server of the virtual cluster exists here, in whatever state. */
@@ -452,7 +455,8 @@ public final class VirtualClusters extends AbstractBehavior<VirtualClusters.Comm
     private Behavior<Command> onRefresh(Refresh refresh) {
         Entry entry = entries.get(refresh.tenant());
         if (entry != null) {
-            entry.server.tell(new TenantServerProtocol.Refresh(refresh.id(), refresh.tables(), refresh.replyTo()));
+            entry.server.tell(new TenantServerProtocol.Refresh(
+                    refresh.id(), refresh.tables(), refresh.replyTo()));
         } else if (commitsOf(refresh.tenant()).areOver()) {
             refresh.replyTo().tell(new TenantServerProtocol.Refreshed(refresh.id()));
         }

@@ -1,10 +1,10 @@
 package io.biplane.sqlserver.transaction;
 
-import io.biplane.sql.admin.TableLeases;
 import io.biplane.base.async.Promise;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Timestamp;
+import io.biplane.sql.admin.TableLeases;
 
 import java.util.Optional;
 import java.util.SortedMap;

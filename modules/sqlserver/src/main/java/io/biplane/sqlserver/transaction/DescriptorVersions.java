@@ -1,6 +1,5 @@
 package io.biplane.sqlserver.transaction;
 
-import java.util.SortedMap;
 import io.biplane.base.key.Key;
 import io.biplane.kv.api.KvResponse.Row;
 import io.biplane.sql.catalog.DescriptorCodec;
@@ -12,6 +11,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.SortedMap;
 
 /**
  * The versions of descriptors, as one scan has read them. Immutable. Every SQL server makes one for

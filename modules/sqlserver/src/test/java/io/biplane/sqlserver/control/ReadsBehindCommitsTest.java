@@ -1,6 +1,5 @@
 package io.biplane.sqlserver.control;
 
-import io.biplane.sql.admin.TableRelease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.typed.javadsl.Behaviors;
@@ -21,6 +20,7 @@ import io.biplane.kv.clock.HybridClock;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.sql.admin.ControlPlane;
+import io.biplane.sql.admin.TableRelease;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ddl.CatalogStore;
 import io.biplane.sql.error.SqlError;

@@ -33,8 +33,8 @@ public final class Names {
      * Releases that can be named. Source: docs/reference/operations.md §4 and the release notes it
      * cites; 23.2 is the first with virtual clusters in shared processes.
      */
-    public static final List<String> RELEASES =
-            List.of("23.2", "24.1", "24.2", "24.3", "25.1", "25.2", "25.3", "25.4", "26.1", "26.2", "26.3");
+    public static final List<String> RELEASES = List.of(
+            "23.2", "24.1", "24.2", "24.3", "25.1", "25.2", "25.3", "25.4", "26.1", "26.2", "26.3");
 
     /**
      * Name of a cluster, virtual cluster, load, region or zone. Rule of virtual cluster names:
