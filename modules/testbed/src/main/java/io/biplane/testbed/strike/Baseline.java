@@ -140,6 +140,13 @@ public final class Baseline {
                         List.of()));
     }
 
+    /** Whether a run has had its fault, and has come to the state of the references. */
+    public boolean isMatchedBy(Observation run) {
+        return run.hit.isPresent()
+                && run.leftOpen.size() <= range(one -> one.leftOpen.size()).getMax()
+                && differences(run).isEmpty();
+    }
+
     StrikeRules rules() {
         return rules;
     }

@@ -54,6 +54,11 @@ public final class Coverage {
                         .collect(Collectors.joining());
     }
 
+    /** Each table that is not compared, with the reason. */
+    public List<String> leftOut() {
+        return baseline.leftOut();
+    }
+
     /** As {@code table.column}. */
     public List<String> masked() {
         return baseline.masked();

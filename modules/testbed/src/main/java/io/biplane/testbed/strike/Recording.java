@@ -20,10 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Follows the transactions of one run, from the start of the test until the application is quiet,
@@ -38,10 +40,13 @@ public final class Recording implements Taps.Observer {
     private final Map<ConnectionLog, Transaction> latest = new LinkedHashMap<>();
     private final List<Chance> chances = new ArrayList<>();
     private final Map<Strike, Map<String, Integer>> chanceCounts = new EnumMap<>(Strike.class);
+    private final List<Commit> commits = new ArrayList<>();
     private @Nullable ConnectionFault fault;
     private Optional<Hit> hit = Optional.empty();
     private int statementCount;
     private long writtenNanos;
+
+    private record Commit(long atNanos, List<String> tables) {}
 
     private Recording(
             Taps taps, SimClusters clusters, Supplier<Optional<StackTraceElement>> frames) {
@@ -96,6 +101,45 @@ public final class Recording implements Taps.Observer {
         return writtenNanos;
     }
 
+    /** The same without the commits that write only to some tables. */
+    public long writtenNanos(Set<String> ignored) {
+        return commitsBeyond(ignored)
+                .mapToLong(Commit::atNanos)
+                .reduce(hit.map(Hit::atNanos).orElse(0L), Math::max);
+    }
+
+    /** How many transactions have committed writes to other tables than these. */
+    public int commitCount(Set<String> ignored) {
+        return (int) commitsBeyond(ignored).count();
+    }
+
+    private Stream<Commit> commitsBeyond(Set<String> ignored) {
+        return commits.stream().filter(commit -> !ignored.containsAll(commit.tables()));
+    }
+
+    /** The tables to which writes were committed since then. */
+    public List<String> writtenSince(long nanos) {
+        return commits.stream()
+                .filter(commit -> commit.atNanos() >= nanos)
+                .flatMap(commit -> commit.tables().stream())
+                .toList();
+    }
+
+    /** The names of the sites so far. */
+    public List<String> sites() {
+        return transactions.stream()
+                .filter(Transaction::isOfSite)
+                .map(Site::nameOf)
+                .distinct()
+                .toList();
+    }
+
+    /** Whether writes were sent, and none was committed. */
+    public boolean hasOnlyRolledBack() {
+        return commits.isEmpty()
+                && transactions.stream().anyMatch(one -> !one.writes().isEmpty());
+    }
+
     /** How many queries and writes have been sent. */
     public int statementCount() {
         return statementCount;
@@ -147,6 +191,7 @@ public final class Recording implements Taps.Observer {
     @Override
     public void committed(Write write) {
         writtenNanos = taps.nowNanos();
+        commits.add(new Commit(writtenNanos, write.tables()));
         transactionOf(write).ifPresent(transaction -> transaction.committed(write.tables()));
     }
 
@@ -156,10 +201,19 @@ public final class Recording implements Taps.Observer {
      * @param quietNanos for how long the caller has tried to let nothing be written
      */
     public Observation finish(long quietNanos) {
+        stop();
+        return observe(quietNanos);
+    }
+
+    public void stop() {
         taps.setObserver(null);
         if (fault != null) {
             fault.withdraw();
         }
+    }
+
+    /** What {@link #finish} would return now. It is valid until the next statement. */
+    public Observation observe(long quietNanos) {
         long now = taps.nowNanos();
         // Half of it, so that the test's last statements and the offsets of clocks do not count.
         long recentNanos = now - writtenNanos < quietNanos ? quietNanos : quietNanos / 2;

@@ -15,12 +15,16 @@ public record Site(String name, List<String> writes) {
     /** Our choice: enough to recognize a transaction. */
     private static final int WRITES_MAX = 5;
 
-    static Site of(Transaction occurrence) {
+    static String nameOf(Transaction occurrence) {
         CRC32 hash = new CRC32();
         hash.update(occurrence.key().getBytes(StandardCharsets.UTF_8));
+        return occurrence.tables().getFirst().replaceAll("[^a-z0-9_]", "_") + "-"
+                + HexFormat.of().toHexDigits(hash.getValue(), 6);
+    }
+
+    static Site of(Transaction occurrence) {
         return new Site(
-                occurrence.tables().getFirst().replaceAll("[^a-z0-9_]", "_") + "-"
-                        + HexFormat.of().toHexDigits(hash.getValue(), 6),
+                nameOf(occurrence),
                 occurrence.distinct().stream()
                         .filter(sent -> sent.statement().isWrite())
                         .limit(WRITES_MAX)

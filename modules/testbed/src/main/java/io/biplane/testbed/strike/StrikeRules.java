@@ -189,7 +189,7 @@ public final class StrikeRules {
         return "add '" + acceptance(outcome) + ": " + REASON + "' to " + file;
     }
 
-    Verdict.Weight weight(Outcome outcome) {
+    public Verdict.Weight weight(Outcome outcome) {
         if (reason(outcome).isPresent()) {
             return Verdict.Weight.LISTED;
         }

@@ -85,6 +85,10 @@ public final class ConnectionLog {
         return idleSinceNanos < taps.nowNanos();
     }
 
+    boolean isBusy() {
+        return latest != null && idleSinceNanos == Long.MAX_VALUE;
+    }
+
     void connected(NodeId gateway) {
         node = gateway;
     }

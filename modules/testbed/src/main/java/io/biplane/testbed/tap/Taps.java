@@ -155,6 +155,13 @@ public final class Taps {
         return open.stream().filter(ConnectionLog::isIdle).toList();
     }
 
+    /** The open connections that have been in a statement or transaction, unused for so long. */
+    public List<ConnectionLog> stalled(long nanos) {
+        return open.stream()
+                .filter(log -> log.isBusy() && nowNanos() - log.usedNanos() >= nanos)
+                .toList();
+    }
+
     /**
      * The open and the recently closed connections, the one with the latest statement first;
      * without those that have only set variables.
