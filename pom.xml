@@ -35,9 +35,9 @@
     <module>modules/explain</module>
     <module>modules/runner</module>
     <module>modules/report</module>
+    <module>modules/gateway</module>
     <module>modules/junit</module>
     <module>modules/spring</module>
-    <module>modules/gateway</module>
     <module>modules/clustered</module>
     <module>modules/search</module>
     <module>modules/cli</module>
@@ -70,6 +70,7 @@
     <stringprep.version>2.4</stringprep.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <testcontainers.version>2.0.5</testcontainers.version>
     <junit.version>5.14.5</junit.version>
     <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>

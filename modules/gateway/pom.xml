@@ -12,7 +12,7 @@
   <description>The border between real sockets and virtual time: live sessions, recorded and replayed</description>
 
   <dependencies>
-    <dependency><groupId>io.biplane</groupId><artifactId>biplane-runner</artifactId></dependency>
+    <dependency><groupId>io.biplane</groupId><artifactId>biplane-report</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId></dependency>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-testkit</artifactId><scope>test</scope></dependency>

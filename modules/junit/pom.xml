@@ -19,7 +19,7 @@
   <dependencies>
     <!-- A project chooses its own logging: Logback beside Log4j2 breaks it. -->
     <dependency>
-      <groupId>io.biplane</groupId><artifactId>biplane-report</artifactId>
+      <groupId>io.biplane</groupId><artifactId>biplane-gateway</artifactId>
       <exclusions><exclusion><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
@@ -32,6 +32,7 @@
     <!-- Whoever writes tests has a JUnit of his own. -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-postgresql</artifactId><version>${testcontainers.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>4.4.0</version><scope>test</scope></dependency>

@@ -36,13 +36,16 @@ class DeterminismRulesTest {
             "io.biplane.storage.file.FileDisk",
             "io.biplane.clustered",
             "io.biplane.gateway.secret",
+            "io.biplane.gateway.served",
             "io.biplane.gateway.socket",
+            "io.biplane.gateway.strike",
             "io.biplane.gateway.tls",
             "io.biplane.gateway.http",
             "io.biplane.gateway.recording",
             "io.biplane.gateway.folder.RealFolder",
             "io.biplane.gateway.live.LiveSession",
             "io.biplane.gateway.demo.Exec",
+            "io.biplane.gateway.demo.StruckExec",
             "io.biplane.gateway.demo.Prompt");
 
     private static final DescribedPredicate<JavaClass> SIMULATED = describe(

@@ -1,5 +1,6 @@
 package io.biplane.junit;
 
+import io.biplane.gateway.strike.CommitMatrix;
 import io.biplane.junit.Trial.Run;
 import io.biplane.junit.bytecode.WrittenElements;
 import io.biplane.junit.instance.Framework;
@@ -51,9 +52,6 @@ import java.util.stream.Stream;
 @NullMarked
 final class EveryCommit implements TestTemplateInvocationContext {
     private static final String POINT = "biplane.point";
-
-    /** Our choice: a line of a CI log. */
-    private static final int FAILURE_CHARS = 200;
 
     private final TestPlan plan;
     private final Claims claims;
@@ -256,18 +254,16 @@ final class EveryCommit implements TestTemplateInvocationContext {
         }
         TestEnding ending = hasPassed(result, run)
                 ? TestEnding.PASSED
-                : new TestEnding(
+                : TestEnding.of(
                         run.hasHung() ? TestEnding.Kind.HUNG : TestEnding.Kind.FAILED,
                         brief(result));
         return baseline.check(point, run.observation().get(), ending);
     }
 
     private static String brief(TrialResult failed) {
-        String line = failed.skipped().isPresent()
+        return failed.skipped().isPresent()
                 ? "an assumption failed"
-                : failed.kind() + ": "
-                        + Secrets.redactText(failed.detail()).strip().replaceAll("\\s+", " ");
-        return line.length() <= FAILURE_CHARS ? line : line.substring(0, FAILURE_CHARS) + "…";
+                : failed.kind() + ": " + failed.detail().strip();
     }
 
     private Path folder() {

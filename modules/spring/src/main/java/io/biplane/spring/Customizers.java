@@ -2,6 +2,7 @@ package io.biplane.spring;
 
 import io.biplane.jdbc.thread.Turns;
 import io.biplane.junit.SharedInstance;
+import io.biplane.junit.suite.Suite;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
@@ -14,7 +15,9 @@ import org.springframework.test.context.web.WebMergedContextConfiguration;
 
 import java.util.List;
 
-/** Spring calls this for each test class. It returns nothing for classes with ordinary tests. */
+/**
+ * Spring calls this for each test class. Ordinary tests get nothing, unless a {@link Suite} runs.
+ */
 final class Customizers implements ContextCustomizerFactory {
     @Override
     public @Nullable ContextCustomizer createContextCustomizer(
@@ -22,7 +25,10 @@ final class Customizers implements ContextCustomizerFactory {
         if (Turns.current() != null) {
             return new OfSeed(SpringFramework.webEnvironment(testClass).isEmbedded());
         }
-        return SharedInstance.hasOnlyChaosTests(testClass) ? new Refusal(testClass) : null;
+        if (SharedInstance.hasOnlyChaosTests(testClass)) {
+            return new Refusal(testClass);
+        }
+        return Suite.current().isPresent() ? new SuiteDatabase() : null;
     }
 
     private record OfSeed(boolean wantsServer) implements ContextCustomizer {

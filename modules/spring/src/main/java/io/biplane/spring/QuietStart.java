@@ -2,6 +2,7 @@ package io.biplane.spring;
 
 import io.biplane.jdbc.thread.Turns;
 import io.biplane.junit.logs.QuietLogs;
+import io.biplane.junit.suite.Suite;
 
 import org.springframework.boot.Banner;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
@@ -21,6 +22,10 @@ final class QuietStart implements ApplicationListener<SpringApplicationEvent> {
     @Override
     public void onApplicationEvent(SpringApplicationEvent event) {
         if (Turns.current() == null) {
+            if (event instanceof ApplicationEnvironmentPreparedEvent
+                    && Suite.current().isPresent()) {
+                QuietLogs.restore();
+            }
             return;
         }
         if (event instanceof ApplicationEnvironmentPreparedEvent) {

@@ -43,7 +43,7 @@ record SimulatedDatabase() implements ContextCustomizer {
     public void customizeContext(
             ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
         Redirect.allTo(((Database) Injected.of(Database.class)).url());
-        context.getBeanFactory().addBeanPostProcessor(new DatabaseContainers());
+        context.getBeanFactory().addBeanPostProcessor(new DatabaseContainers(Optional.empty()));
         // After the other customizers, which add properties too, and before any is read.
         context.addBeanFactoryPostProcessor(
                 (BeanDefinitionRegistryPostProcessor) _ -> override(context.getEnvironment()));

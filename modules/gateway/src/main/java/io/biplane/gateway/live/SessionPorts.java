@@ -9,6 +9,7 @@ import io.biplane.testbed.cluster.SimNode;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +39,7 @@ final class SessionPorts {
     /** Opens and closes ports to match the world, waits for that, and follows it from then on. */
     void follow(LiveWorld live) {
         SimClusters clusters = live.world().clusters();
-        List<CompletableFuture<Void>> opened = new ArrayList<>();
+        List<CompletableFuture<SocketAddress>> opened = new ArrayList<>();
         for (int i = 0; i < clusters.all().size(); i++) {
             SimCluster cluster = clusters.all().get(i);
             opened.addAll(listen(i, Border.balancerOf(cluster)));
@@ -54,7 +55,7 @@ final class SessionPorts {
         live.onProcess((node, isUp) -> set(clusters.all().indexOf(clusters.of(node)), node, isUp));
     }
 
-    private List<CompletableFuture<Void>> set(int cluster, String node, boolean isUp) {
+    private List<CompletableFuture<SocketAddress>> set(int cluster, String node, boolean isUp) {
         web.ifPresent(console -> console.onProcess(cluster, node, isUp));
         if (isUp) {
             return listen(cluster, node);
@@ -64,11 +65,11 @@ final class SessionPorts {
     }
 
     /** Done when clients may connect, or the failure was reported. */
-    private List<CompletableFuture<Void>> listen(int cluster, String node) {
+    private List<CompletableFuture<SocketAddress>> listen(int cluster, String node) {
         return endpoints.get(cluster).addresses(node).stream()
                 .map(address -> sockets.listen(address, node).exceptionally(taken -> {
                     trouble.accept("nobody can connect at " + address + ": " + taken.getMessage());
-                    return null;
+                    return address;
                 }))
                 .toList();
     }

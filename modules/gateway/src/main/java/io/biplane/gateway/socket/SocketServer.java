@@ -11,6 +11,7 @@ import io.biplane.testbed.border.BorderOutput;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.StandardSocketOptions;
 import java.net.UnixDomainSocketAddress;
@@ -98,19 +99,24 @@ public final class SocketServer implements AutoCloseable {
      *
      * @param address a TCP port or the file of a unix socket
      * @param node whose address it is, as in {@link BorderInput.Connected}
-     * @return done when clients may connect, or with the reason why the address cannot be had
+     * @return the bound address once clients may connect, which for port 0 has a free port; or the
+     *     reason why the address cannot be had
      */
-    public CompletableFuture<Void> listen(SocketAddress address, String node) {
-        CompletableFuture<Void> done = new CompletableFuture<>();
+    public CompletableFuture<SocketAddress> listen(SocketAddress address, String node) {
+        CompletableFuture<SocketAddress> done = new CompletableFuture<>();
         submit(() -> {
             try {
+                SocketAddress bound = address;
                 if (!ports.containsKey(address.toString())) {
                     ServerSocketChannel server = bind(address);
                     server.configureBlocking(false);
                     SelectionKey key = server.register(selector, SelectionKey.OP_ACCEPT, node);
-                    ports.put(address.toString(), new Port(address, key));
+                    if (address instanceof InetSocketAddress wanted && wanted.getPort() == 0) {
+                        bound = server.getLocalAddress();
+                    }
+                    ports.put(bound.toString(), new Port(bound, key));
                 }
-                done.complete(null);
+                done.complete(bound);
             } catch (IOException taken) {
                 done.completeExceptionally(taken);
             }

@@ -68,6 +68,15 @@ public final class Libraries {
                 .map(StackWalker.StackFrame::toStackTraceElement);
     }
 
+    /** The same of another thread's stack, outside any run. */
+    public static Optional<StackTraceElement> ownFrame(StackTraceElement[] stack, Class<?> test) {
+        Libraries libraries = new Libraries();
+        libraries.setTest(test);
+        return Arrays.stream(stack)
+                .filter(frame -> frame.getLineNumber() > 0 && libraries.isOfProject(frame))
+                .findFirst();
+    }
+
     private boolean isOfProject(StackTraceElement frame) {
         try {
             return isOfProject(Class.forName(frame.getClassName(), false, test.getClassLoader()));

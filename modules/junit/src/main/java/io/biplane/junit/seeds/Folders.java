@@ -8,8 +8,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Function;
 
 /**
  * Where a test's files go.
@@ -28,7 +30,20 @@ public record Folders(Path reports, Path corpus, int jobs, OptionalInt shrinkRun
 
     /** As the configuration says, else where build tools have them. */
     public static Folders of(ExtensionContext context) {
-        Path reports = Setting.text(context, "biplane.out")
+        Function<String, Optional<String>> settings = key -> Setting.text(context, key);
+        long jobs = Setting.number(context, "biplane.jobs", 1, JOBS_MAX).orElse(1);
+        OptionalLong shrinkRuns = Setting.number(context, "biplane.shrink", 0, Integer.MAX_VALUE);
+        return new Folders(
+                reports(settings),
+                corpus(settings),
+                (int) jobs,
+                shrinkRuns.isPresent()
+                        ? OptionalInt.of((int) shrinkRuns.getAsLong())
+                        : OptionalInt.empty());
+    }
+
+    public static Path reports(Function<String, Optional<String>> settings) {
+        return settings.apply("biplane.out")
                 .map(Path::of)
                 .orElseGet(() -> BUILD.stream()
                         .map(Path::of)
@@ -36,18 +51,12 @@ public record Folders(Path reports, Path corpus, int jobs, OptionalInt shrinkRun
                         .findFirst()
                         .orElse(Path.of(BUILD.get(0)))
                         .resolve("biplane"));
-        Path corpus = Setting.text(context, "biplane.corpus")
+    }
+
+    public static Path corpus(Function<String, Optional<String>> settings) {
+        return settings.apply("biplane.corpus")
                 .map(Path::of)
                 .orElse(Path.of("src", "test", "biplane"));
-        long jobs = Setting.number(context, "biplane.jobs", 1, JOBS_MAX).orElse(1);
-        OptionalLong shrinkRuns = Setting.number(context, "biplane.shrink", 0, Integer.MAX_VALUE);
-        return new Folders(
-                reports,
-                corpus,
-                (int) jobs,
-                shrinkRuns.isPresent()
-                        ? OptionalInt.of((int) shrinkRuns.getAsLong())
-                        : OptionalInt.empty());
     }
 
     /** Of one seed of a test, whose name has its class and package. */

@@ -7,7 +7,9 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /**
  * One search's use of {@code biplane.budget}, the real time of all searches in the JVM together.
@@ -24,8 +26,12 @@ public final class SharedBudget implements AutoCloseable {
 
     /** @throws ExtensionConfigurationException if the setting is not a duration */
     public SharedBudget(ExtensionContext context) {
-        this.limitNanos =
-                Setting.text(context, KEY).map(SharedBudget::parse).orElse(Long.MAX_VALUE);
+        this.limitNanos = limitNanos(key -> Setting.text(context, key));
+    }
+
+    /** @throws ExtensionConfigurationException if the setting is not a duration */
+    public static long limitNanos(Function<String, Optional<String>> settings) {
+        return settings.apply(KEY).map(SharedBudget::parse).orElse(Long.MAX_VALUE);
     }
 
     private static long parse(String text) {
