@@ -8,6 +8,8 @@ import io.biplane.runner.live.ExecRequest;
 import io.biplane.runner.live.LiveEngine;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.scenario.language.schema.BadValue;
+import io.biplane.scenario.language.types.DurationText;
 import io.biplane.search.process.BuildId;
 import io.biplane.search.process.CliEnvironment;
 import io.biplane.search.process.CommandFailure;
@@ -40,7 +42,7 @@ import java.util.concurrent.Callable;
         name = "exec",
         description = "Run a command against a scenario's cluster in real time, with DATABASE_URL"
                 + " set, and exit with its code.",
-        customSynopsis = "biplane exec [--seed=N] [--record=FILE] FILE -- COMMAND...")
+        customSynopsis = "biplane exec [OPTIONS] [FILE] -- COMMAND...")
 @NullMarked
 @SuppressWarnings("NullAway.Init") // Picocli sets the fields.
 final class ExecCommand implements Callable<Integer> {
@@ -50,14 +52,38 @@ final class ExecCommand implements Callable<Integer> {
 
     private final CliEnvironment environment;
 
-    @Parameters(index = "0", paramLabel = "FILE", description = "The scenario file.")
-    private Path file;
-
     @Parameters(
-            index = "1..*",
-            paramLabel = "COMMAND",
-            description = "The program and its arguments, after --. No shell reads them.")
-    private List<String> command = new ArrayList<>();
+            paramLabel = "[FILE] -- COMMAND",
+            hideParamSyntax = true,
+            description = "The scenario file, without which the cluster has one node. After --, the"
+                    + " program and its arguments; no shell reads them.")
+    private List<String> words = new ArrayList<>();
+
+    @Option(
+            names = "--setup",
+            paramLabel = "PATH",
+            description =
+                    "Run this SQL file or folder of migrations first, in place of the scenario's setup; repeatable.")
+    private List<Path> setUp = new ArrayList<>();
+
+    @Option(
+            names = "--every-commit",
+            description =
+                    "Repeat the command on a fresh cluster for each fault at each of its commits, and exit with 1 on a finding.")
+    private boolean strikes;
+
+    @Option(
+            names = "--point",
+            paramLabel = "NAME",
+            description = "With --every-commit, strike only this point.")
+    private Optional<String> point = Optional.empty();
+
+    @Option(
+            names = "--budget",
+            paramLabel = "TIME",
+            description =
+                    "With --every-commit, begin no repetition after this real time, such as 5m.")
+    private Optional<String> budget = Optional.empty();
 
     @Option(
             names = "--seed",
@@ -88,26 +114,44 @@ final class ExecCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         List<String> typed = spec.commandLine().getParseResult().originalArgs();
-        if (command.isEmpty() || typed.indexOf("--") != typed.size() - command.size() - 1) {
-            throw CommandFailure.usage("write the scenario file, then --, then the command:"
+        List<String> command = typed.subList(typed.indexOf("--") + 1, typed.size());
+        if (!typed.contains("--") || command.isEmpty() || words.size() > command.size() + 1) {
+            throw CommandFailure.usage("write the scenario file, if any, then --, then the command:"
                     + " biplane exec outage.yaml -- node test.js");
         }
-        ScenarioFile scenario;
+        if (strikes ? recording.isPresent() : point.isPresent() || budget.isPresent()) {
+            throw CommandFailure.usage(
+                    strikes
+                            ? "--every-commit records no session: remove --record"
+                            : "--point and --budget need --every-commit: add it");
+        }
+        Optional<Path> file = Optional.of(words.getFirst())
+                .filter(_ -> words.size() > command.size())
+                .map(Path::of);
+        ScenarioFlags flags =
+                ScenarioFlags.of(seed.map(given -> List.of("--seed=" + given)).orElse(List.of()));
+        long runSeed = flags.seed(environment).orElse(1);
         try {
-            scenario = ScenarioFlags.of(
-                            seed.map(given -> List.of("--seed=" + given)).orElse(List.of()))
-                    .loadPlain(file, environment);
-            scenario.scenarios(scenario.seed());
+            if (file.isPresent()) {
+                ScenarioFile scenario = flags.loadPlain(file.get(), environment);
+                runSeed = scenario.seed();
+                scenario.scenarios(runSeed);
+            }
         } catch (InvalidScenario invalid) {
             return Problems.refuse(invalid, environment, consoleFlags).number();
         }
         ExecRequest request = new ExecRequest(
                 BuildId.running(),
                 file,
-                scenario.seed(),
+                setUp,
+                runSeed,
                 environment.variable("BIPLANE_DEMO_PASSWORD").orElse("demo"),
-                recording.orElseGet(this::inStore),
-                command);
+                recording.orElseGet(() -> inStore(".session")),
+                command,
+                strikes
+                        ? Optional.of(new ExecRequest.EveryCommit(
+                                point.orElse(""), budgetNanos(), inStore("")))
+                        : Optional.empty());
         Interruption interruption = environment.interruption();
         try (Interruption.Polling polling = interruption.poll()) {
             OptionalInt code = DemoCommand.engine(environment)
@@ -120,7 +164,16 @@ final class ExecCommand implements Callable<Integer> {
         }
     }
 
-    private Path inStore() {
+    private long budgetNanos() {
+        try {
+            return budget.isPresent() ? DurationText.parse(budget.get()) : Long.MAX_VALUE;
+        } catch (BadValue bad) {
+            throw CommandFailure.usage(
+                    "--budget: " + bad.getMessage() + ", write it like 30s or 10m");
+        }
+    }
+
+    private Path inStore(String suffix) {
         Path folder = Path.of(environment.variable("BIPLANE_OUT").orElse("store"), "exec");
         try {
             Files.createDirectories(folder);
@@ -129,6 +182,6 @@ final class ExecCommand implements Callable<Integer> {
                     "the recording", failure, "name another file with --record");
         }
         return folder.resolve(STAMP.format(environment.now().get()) + "-"
-                + ProcessHandle.current().pid() + ".session");
+                + ProcessHandle.current().pid() + suffix);
     }
 }

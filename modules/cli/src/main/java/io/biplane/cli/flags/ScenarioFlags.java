@@ -302,7 +302,8 @@ public final class ScenarioFlags {
         return overrides;
     }
 
-    private OptionalLong seed(CliEnvironment environment) {
+    /** Of the flag or of BIPLANE_SEED. */
+    public OptionalLong seed(CliEnvironment environment) {
         if (seed.isPresent()) {
             return OptionalLong.of(checked(seed.get(), "--seed"));
         }

@@ -6,9 +6,11 @@ import org.jspecify.annotations.NullMarked;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -25,9 +27,16 @@ final class ChildProcess implements AutoCloseable {
 
     private final Process process;
 
-    /** @param variables are added to the environment */
-    ChildProcess(List<String> command, Map<String, String> variables) {
+    /**
+     * Starts the command.
+     *
+     * @param variables are added to the environment
+     * @param log takes its output, in place of the standard streams
+     */
+    ChildProcess(List<String> command, Map<String, String> variables, Optional<Path> log) {
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+        log.ifPresent(file -> builder.redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(file.toFile())));
         builder.environment().putAll(variables);
         try {
             this.process = builder.start();

@@ -57,13 +57,7 @@ record DemoScenario(String text, List<ClusterSpec> clusters, Optional<Lesson> le
                             "demo",
                             generated(cluster, isSecure),
                             Overrides.NONE.withSeed(cluster.seed()));
-            Scenario scenario = file.scenarios(cluster.seed()).get(0);
-            if (scenario.clusters().size() > 2) {
-                throw new CannotServe("the scenario has " + scenario.clusters().size()
-                        + " clusters; a demo serves one or two");
-            }
-            return new DemoScenario(
-                    file.expanded(cluster.seed()), scenario.clusters(), Optional.empty());
+            return of(file, cluster.seed());
         } catch (InvalidScenario invalid) {
             throw new CannotServe(invalid.getMessage());
         } catch (IOException unreadable) {
@@ -73,6 +67,15 @@ record DemoScenario(String text, List<ClusterSpec> clusters, Optional<Lesson> le
                             ? ": there is no such file"
                             : ": " + unreadable.getMessage()));
         }
+    }
+
+    static DemoScenario of(ScenarioFile file, long seed) throws InvalidScenario {
+        Scenario scenario = file.scenarios(seed).get(0);
+        if (scenario.clusters().size() > 2) {
+            throw new CannotServe("the scenario has " + scenario.clusters().size()
+                    + " clusters; a demo serves one or two");
+        }
+        return new DemoScenario(file.expanded(seed), scenario.clusters(), Optional.empty());
     }
 
     static DemoScenario of(LessonFile file) {

@@ -6,6 +6,7 @@ import io.biplane.gateway.live.Endpoints;
 import io.biplane.gateway.live.LiveSession;
 import io.biplane.gateway.recording.RecordedSession;
 import io.biplane.gateway.recording.SessionPlan;
+import io.biplane.gateway.served.ServedCluster;
 import io.biplane.gateway.tls.ServerCertificate;
 import io.biplane.runner.api.ShellWord;
 import io.biplane.runner.live.DemoRequest;
@@ -14,11 +15,15 @@ import io.biplane.runner.live.ExecRequest;
 import io.biplane.runner.live.LiveEngine;
 import io.biplane.runner.live.LiveEngine.CannotServe;
 import io.biplane.runner.live.Terminal;
+import io.biplane.scenario.language.InvalidScenario;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.model.ClusterSpec;
 
 import org.jspecify.annotations.NullMarked;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -28,6 +33,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** {@code biplane exec}: a live session that lasts as long as one command. */
 @NullMarked
@@ -51,14 +57,14 @@ final class Exec {
     private final DemoScenario scenario;
     private final DemoRequest demo;
 
-    private Exec(ExecRequest request, Terminal terminal, Path certificates) {
+    private Exec(ExecRequest request, DemoScenario scenario, Terminal terminal, Path certificates) {
         this.request = request;
         this.terminal = terminal;
         // Standard output is the command's.
         this.prompt = new Prompt(new Terminal(
                 terminal.in(), terminal.err(), terminal.err(), false, terminal.interrupted()));
         DemoRequest.Cluster cluster = new DemoRequest.Cluster(
-                Optional.of(request.scenario()),
+                request.scenario(),
                 0,
                 DemoRequest.Layout.DEMOAPP,
                 List.of(),
@@ -68,12 +74,15 @@ final class Exec {
                 Optional.empty(),
                 Optional.empty(),
                 new DemoRequest.Restrictions(false, false));
-        this.scenario = DemoScenario.of(cluster, false);
+        this.scenario = scenario;
         boolean isSecure = scenario.clusters().stream().anyMatch(ClusterSpec::secure);
         int port = ThreadLocalRandom.current().nextInt(LOWEST_PORT, HIGHEST_PORT);
         this.demo = new DemoRequest(
                 request.build(),
-                "exec " + ShellWord.of(request.scenario()) + " --seed " + request.seed(),
+                "exec"
+                        + request.scenario()
+                                .map(file -> " " + ShellWord.of(file))
+                                .orElse("") + " --seed " + request.seed(),
                 cluster,
                 new Access(
                         "127.0.0.1",
@@ -92,16 +101,49 @@ final class Exec {
 
     /** See {@link LiveEngine#exec}. */
     static OptionalInt run(ExecRequest request, Terminal terminal) {
-        DemoEngine.check(
-                "--record", request.recording(), RecordedSession.mayReplace(request.recording()));
         try (OwnFolder own = new OwnFolder()) {
-            return new Exec(request, terminal, own.path().resolve("certs")).run();
-        } catch (IOException failure) {
+            ScenarioFile file = load(request);
+            if (request.everyCommit().isPresent()) {
+                return new StruckExec(request, request.everyCommit().get(), file, terminal).run();
+            }
+            DemoEngine.check(
+                    "--record",
+                    request.recording(),
+                    RecordedSession.mayReplace(request.recording()));
+            return new Exec(
+                            request,
+                            DemoScenario.of(file, request.seed()),
+                            terminal,
+                            own.path().resolve("certs"))
+                    .run();
+        } catch (IOException | InvalidScenario failure) {
             throw new CannotServe(String.valueOf(failure.getMessage()));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return OptionalInt.empty();
         }
+    }
+
+    private static ScenarioFile load(ExecRequest request) throws IOException, InvalidScenario {
+        Overrides overrides = Overrides.NONE.withSeed(request.seed());
+        for (Path path : request.setUp()) {
+            if (!Files.exists(path)) {
+                throw new CannotServe("--setup " + path
+                        + " does not exist; name a SQL file or a folder of migrations");
+            }
+        }
+        if (!request.setUp().isEmpty()) {
+            overrides = overrides.with(
+                    "setup",
+                    request.setUp().stream()
+                            .map(path ->
+                                    "'" + path.toAbsolutePath().toString().replace("'", "''") + "'")
+                            .collect(Collectors.joining(", ", "[", "]")),
+                    "--setup");
+        }
+        return request.scenario().isPresent() && request.everyCommit().isEmpty()
+                ? ScenarioFile.load(request.scenario().get(), overrides)
+                : ServedCluster.load(request.scenario(), overrides);
     }
 
     private OptionalInt run() throws IOException, InterruptedException {
@@ -163,7 +205,8 @@ final class Exec {
     }
 
     private OptionalInt runCommand(Map<String, String> variables) throws InterruptedException {
-        try (ChildProcess child = new ChildProcess(request.command(), variables)) {
+        try (ChildProcess child =
+                new ChildProcess(request.command(), variables, Optional.empty())) {
             OptionalInt code = OptionalInt.empty();
             while (code.isEmpty() && !prompt.isOver()) {
                 code = child.await(POLL_MILLIS);

@@ -51,7 +51,8 @@ public interface LiveEngine {
     /**
      * Serves a scenario's cluster while a command runs.
      *
-     * @return the command's exit code; empty if the user has interrupted it
+     * @return the command's exit code, or the result's if every commit is struck; empty if the user
+     *     has interrupted it
      * @throws CannotServe when the cluster cannot be served, or the command cannot start
      * @throws IllegalStateException when the simulation has stopped
      */
