@@ -121,6 +121,13 @@ public class WeakMoments {
             assertThat(state(connection::commit)).isEqualTo("40001");
         }
         assertThat(keys(sql)).containsExactly(1L, 4L);
+
+        // A step of the timeline strikes the application too.
+        chaos.inject("ambiguous_commit: { table: t }");
+        try (Connection connection = transaction(db.url(), 6)) {
+            assertThat(state(connection::commit)).isEqualTo("40003");
+        }
+        assertThat(keys(sql)).containsExactly(1L, 4L, 6L);
     }
 
     @BiplaneTest(seeds = 1)

@@ -2,15 +2,21 @@ package io.biplane.simulations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.base.random.SimRandom;
 import io.biplane.junit.BiplaneTest;
+import io.biplane.junit.Clients;
 import io.biplane.junit.Scenario;
 import io.biplane.junit.sim.Chaos;
 import io.biplane.junit.sim.Cluster;
 import io.biplane.junit.sim.Load;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
+import io.biplane.testbed.workload.ClientOperation;
+import io.biplane.testbed.workload.Step;
+import io.biplane.testbed.workload.Workload;
 
 import java.time.Duration;
+import java.util.List;
 
 /** Clients that vanish, stand still, come all at once, or want what is not theirs. */
 class ClientFailuresTest {
@@ -65,5 +71,41 @@ class ClientFailuresTest {
         clock.run("1s");
         assertThat(load.errors()).isZero();
         assertThat(load.slowest()).isLessThan(Duration.ofMillis(500));
+    }
+
+    /** Each operation inserts a row of its own, in a transaction that is not retried. */
+    public static final class Orders implements Workload {
+        @Override
+        public List<String> schema() {
+            return List.of("CREATE TABLE orders (id INT PRIMARY KEY)");
+        }
+
+        @Override
+        public ClientOperation next(int client, long number, SimRandom random) {
+            return ClientOperation.transaction(
+                    "order",
+                    number,
+                    new Step.Statement(
+                            "INSERT INTO orders VALUES ($1)",
+                            List.of(number),
+                            rows -> new Step.Result(number)));
+        }
+    }
+
+    @BiplaneTest(seeds = 1)
+    @Clients(value = Orders.class, count = 1, rate = "20/s")
+    void two_of_six_struck_transactions_are_applied(
+            Chaos chaos, Load load, Sql sql, SimClock clock) {
+        clock.run("200ms");
+        chaos.inject("lose_commit_reply: {}");
+        chaos.inject("drop_before_commit: {}");
+        chaos.inject("fail_commit: {}");
+        chaos.inject("fail_first_write: {}");
+        chaos.inject("ambiguous_commit: {}");
+        chaos.inject("ambiguous_rollback: { table: orders }");
+        clock.run("1s");
+        assertThat(load.errors()).isEqualTo(6);
+        assertThat(sql.query("SELECT max(id) + 1 - count(*) FROM orders"))
+                .containsExactly(List.of(4L));
     }
 }

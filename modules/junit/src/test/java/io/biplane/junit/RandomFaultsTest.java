@@ -41,7 +41,7 @@ class RandomFaultsTest {
     @Tag("slow")
     void a_retry_inside_the_transaction_and_an_early_mail_are_found() {
         assertThat(launch("retry_inside_the_transaction", "biplane.shrink", "0").messages())
-                .anyMatch(message -> message.contains("injected by Chaos.failCommit"));
+                .anyMatch(message -> message.contains("injected by fail_commit"));
         assertThat(launch("mail_before_the_commit", "biplane.shrink", "0").messages())
                 .singleElement()
                 .asString()

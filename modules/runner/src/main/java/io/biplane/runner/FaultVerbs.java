@@ -15,6 +15,7 @@ import io.biplane.runner.step.StepEffects;
 import io.biplane.scenario.timeline.ActorName;
 import io.biplane.scenario.timeline.ApplicationFault;
 import io.biplane.scenario.timeline.ClientFault;
+import io.biplane.scenario.timeline.CommitFault;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.NetworkFault;
 import io.biplane.scenario.timeline.ProcessVerb;
@@ -27,7 +28,9 @@ import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.fault.Fault;
 import io.biplane.testbed.fault.Faults;
+import io.biplane.testbed.strike.Strike;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -119,6 +122,48 @@ final class FaultVerbs {
             case ClientFault.PauseClients pause -> pauseClients(pause, firing);
             case ClientFault.ConnectionStorm storm -> reconnectAll(storm, firing);
         }
+    }
+
+    void begin(CommitFault verb, Firing firing) {
+        Strike strike = switch (verb) {
+            case CommitFault.LoseReply _ -> Strike.LOSE_COMMIT_REPLY;
+            case CommitFault.DropBefore _ -> Strike.DROP_BEFORE_COMMIT;
+            case CommitFault.Fail _ -> Strike.FAIL_COMMIT;
+            case CommitFault.FailFirstWrite _ -> Strike.FAIL_FIRST_WRITE;
+            case CommitFault.AmbiguousCommit _ -> Strike.AMBIGUOUS_COMMIT;
+            case CommitFault.AmbiguousRollback _ -> Strike.AMBIGUOUS_ROLLBACK;
+        };
+        CommitFault.Aim aim = verb.aim();
+        List<String> struck = new ArrayList<>();
+        lasting.atItsEnd(firing, () -> {
+            if (struck.isEmpty()) {
+                firing.missed(
+                        StepOutcome.Ending.NO_EFFECT,
+                        "no client" + aim.load().map(load -> " of " + load).orElse("")
+                                + (strike == Strike.FAIL_FIRST_WRITE
+                                        ? " began an explicit transaction with a write"
+                                        : " committed a write")
+                                + aim.table()
+                                        .map(table -> " to '" + table + "'")
+                                        .orElse("")
+                                + " while it waited");
+            } else {
+                firing.progress()
+                        .note(firing.demand() + " struck "
+                                + (struck.size() == 1
+                                        ? struck.getFirst()
+                                        : struck.size() + " transactions")
+                                + ": " + strike.summary());
+            }
+        });
+        lasting.began(
+                firing,
+                faults.strike(
+                        strike,
+                        world.loads().taps(aim.load()),
+                        aim.table(),
+                        firing.step().forNanos().isPresent(),
+                        struck::add));
     }
 
     /** Faults that draw what the firing's step is named for. */

@@ -1,5 +1,6 @@
 package io.biplane.runner;
 
+import io.biplane.scenario.timeline.CommitFault;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.key.Int8Span;
 import io.biplane.node.supervisor.EngineKind;
@@ -168,7 +169,7 @@ public final class Translation {
                 Action.STOPS;
             case MachineFault.Pause _, MachineFault.StallActor _, NetworkFault _, ProcessVerb _ ->
                 Action.STOPS;
-            case ClientFault _,
+            case ClientFault _, CommitFault _,
                     ApplicationFault _,
                     AdminVerb _,
                     StreamVerb _,
@@ -205,7 +206,7 @@ public final class Translation {
             case MachineFault.OfProcessor _, ClientFault.PauseClients _ -> Subject.PROCESSOR;
             case MachineFault.OfDisk _ -> Subject.DISK;
             case NetworkFault.SlowNetwork slow when slow.spoiledFraction() == 0 -> Subject.LATENCY;
-            case NetworkFault _ -> Subject.LINK;
+            case NetworkFault _, CommitFault _ -> Subject.LINK;
             case AdminVerb.HandOver _, AdminVerb.Split _ -> Subject.RANGE;
             case AdminVerb.Sql _, AdminVerb.Backup _, AdminVerb.Restore _, StreamVerb _ ->
                 Subject.VIRTUAL_CLUSTER;

@@ -1,5 +1,6 @@
 package io.biplane.runner;
 
+import io.biplane.scenario.timeline.CommitFault;
 import io.biplane.runner.api.StepOutcome;
 import io.biplane.runner.budget.BudgetGuard;
 import io.biplane.runner.step.Disruptions;
@@ -159,7 +160,8 @@ final class VerbExecutor {
             List<List<String>> all = new ArrayList<>(sides);
             switch (verb) {
                 case ClientFault fault -> all.add(world.loads().hostsOf(fault.load()));
-                case ApplicationFault _ -> all.add(List.of(Border.HOST));
+                case CommitFault fault -> all.add(fault.aim().load().map(world.loads()::hostsOf).orElseGet(world.loads()::clientHosts));
+case ApplicationFault _ -> all.add(List.of(Border.HOST));
                 case InstanceFault fault -> all.add(List.of(fault.host()));
                 case ProcessVerb.MoveNode move -> all.add(List.of(move.to().toString()));
                 case NetworkFault.Partition partition ->
@@ -553,7 +555,8 @@ final class VerbExecutor {
             case MachineFault fault -> faultVerbs.begin(fault, firing);
             case NetworkFault fault -> faultVerbs.begin(fault, firing);
             case ClientFault fault -> faultVerbs.begin(fault, firing);
-            case ObjectStoreOutage _ -> faultVerbs.failObjectStore(firing);
+            case CommitFault fault -> faultVerbs.begin(fault, firing);
+case ObjectStoreOutage _ -> faultVerbs.failObjectStore(firing);
             case ApplicationFault fault -> FaultVerbs.recordApplicationFault(fault, firing);
             case InstanceFault fault -> instanceVerbs.begin(fault, firing);
             case Remedy.Heal heal -> lasting.heal(heal, firing);

@@ -66,10 +66,10 @@ class GoldenRunsCoverageTest {
     }
 
     @Test
-    void when_aStepIsBound_then_itsVerbSpeaksOfItself() throws Exception {
+    void when_aStepIsBound_then_itsVerbSpeaksOfItself() {
         for (RunFile file : FILES) {
             for (TimelineStep step : file.scenarioOf().timeline()) {
-                Object own = step.verb().getClass().getField("FACTS").get(null);
+                Object own = VerbKeys.of(step.verb().getClass()).facts();
                 assertThat(step.verb().facts()).as(file + " " + step.id()).isSameAs(own);
             }
         }

@@ -54,6 +54,10 @@ final class FaultCommand implements ConsoleCommand {
         if (step.forNanos().isPresent() || !step.verb().facts().heals()) {
             return "";
         }
+        if (step.verb().facts().course() == VerbFacts.Course.WAITS) {
+            return " (waits for a transaction that writes; \\fault heal " + step.id()
+                    + " withdraws it)";
+        }
         return step.verb().facts().course() == VerbFacts.Course.LASTS
                 ? " (\\fault heal " + step.id() + " ends it)"
                 : " (\\fault restart NODE starts what it ended)";

@@ -83,6 +83,7 @@ final class SessionWorld implements AutoCloseable {
                             : SessionPlan.homeOf(scenario.clusters().get(i)));
         }
         this.taps = new Taps(run::sinceZeroNanos);
+        run.loads().addTaps(taps);
         this.border = new Border(clusters, link, homes::get, Optional.of(taps));
         this.folder = plan.externalIoDir().map(any -> new FolderBoundary(clusters.all()));
         this.console = new Console(

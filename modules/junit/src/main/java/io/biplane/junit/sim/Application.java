@@ -83,6 +83,7 @@ final class Application implements VirtualTime, Sockets.Listener {
                     () -> test.trace().remark(BY_PRIORITY)));
         }
         this.sockets = Sockets.install(turns, simulation, border, this);
+        run.loads().addTaps(sockets.taps());
         this.report = new ConnectionReport(test, sockets.taps());
         this.instances = new Instances(test, simulation, turns, sockets, border);
         this.faults = new ApplicationFaults(test, simulation, turns, sockets.taps(), report);

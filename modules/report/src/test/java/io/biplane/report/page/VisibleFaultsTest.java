@@ -51,6 +51,12 @@ class VisibleFaultsTest {
             Map.entry("pause_clients", "kv"),
             Map.entry("object_store_outage", "{}"),
             Map.entry("connection_storm", "kv"),
+            Map.entry("lose_commit_reply", "kv"),
+            Map.entry("drop_before_commit", "kv"),
+            Map.entry("fail_commit", "kv"),
+            Map.entry("fail_first_write", "kv"),
+            Map.entry("ambiguous_commit", "kv"),
+            Map.entry("ambiguous_rollback", "kv"),
             Map.entry("hostile_client", "{ node: n4 }")));
 
     /** Events of what is no fault of a machine or link; it takes them a moment. */

@@ -1,5 +1,6 @@
 package io.biplane.runner.step;
 
+import io.biplane.scenario.timeline.CommitFault;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
@@ -99,7 +100,7 @@ public final class StepEffects {
             case ProcessVerb _,
                     MachineFault _,
                     NetworkFault _,
-                    ClientFault _,
+                    ClientFault _, CommitFault _,
                     ObjectStoreOutage _,
                     ApplicationFault _,
                     InstanceFault _ ->

@@ -18,7 +18,7 @@ public sealed interface Verb
                 StreamVerb,
                 MachineFault,
                 NetworkFault,
-                ClientFault,
+                ClientFault, CommitFault,
                 ApplicationFault,
                 InstanceFault,
                 ObjectStoreOutage,

@@ -48,7 +48,7 @@ public record VerbFacts(
 
     /** Whether the verb goes with {@code for}: what it leaves can be ended later. */
     public boolean takesFor() {
-        return course == Course.LEAVES || course == Course.LASTS;
+        return course == Course.LEAVES || course == Course.WAITS || course == Course.LASTS;
     }
 
     /** Whether its end, by {@code for} or another step, is called a healing. */
@@ -134,7 +134,9 @@ public record VerbFacts(
         WORKS,
         /** It is over at once, and what it leaves can be ended. */
         LEAVES,
-        /** It goes on until it is ended. */
+        /** It is over when it has struck once, or is ended; with {@code for} it goes on striking. */
+WAITS,
+/** It goes on until it is ended. */
         LASTS;
 
         /** Whether it has a beginning and an end, which a picture shows as a band. */

@@ -15,6 +15,8 @@ import io.biplane.sql.session.StatementResult;
 import io.biplane.sqlserver.connect.ConnectProtocol;
 import io.biplane.sqlserver.session.SessionProtocol;
 import io.biplane.testbed.change.TestbedChange;
+import io.biplane.testbed.tap.SessionTap;
+import io.biplane.testbed.tap.Taps;
 import io.biplane.testbed.workload.Step;
 
 import java.time.Duration;
@@ -43,6 +45,7 @@ final class Connection {
     private final ActorContext<SqlClient.Command> context;
     private final TimerScheduler<SqlClient.Command> timers;
     private final HostServices services;
+    private final Taps taps;
 
     private final Map<String, String> preparedBySql = new LinkedHashMap<>();
     private final ActorRef<LoadBalancer.Picked> picks;
@@ -113,6 +116,8 @@ final class Connection {
         String previousNode = "";
 
         Optional<ActorRef<SessionProtocol.Command>> session = Optional.empty();
+        /** Present with the session. */
+        Optional<SessionTap> tap = Optional.empty();
         /** Takes what the session of this attempt tells; ends with the attempt. */
         Optional<ActorRef<Object>> relay = Optional.empty();
 
@@ -123,7 +128,9 @@ final class Connection {
             ActorContext<SqlClient.Command> context,
             TimerScheduler<SqlClient.Command> timers,
             HostServices services,
-            ClientConfig config) {
+            ClientConfig config,
+            Taps taps) {
+        this.taps = taps;
         this.context = context;
         this.timers = timers;
         this.services = services;
@@ -189,6 +196,8 @@ final class Connection {
             state.session.get().tell(SessionProtocol.Close.INSTANCE);
         }
         state.session = Optional.empty();
+        state.tap.ifPresent(SessionTap::close);
+        state.tap = Optional.empty();
         if (isAnswerDue) {
             // The node may still make the session, which is closed when it says so.
             context.scheduleOnce(
@@ -319,6 +328,7 @@ final class Connection {
             timers.cancel("connect");
             pause.reset();
             state.session = Optional.of(connected.session());
+            state.tap = Optional.of(new SessionTap(taps, config.name(), state.node));
             services.transport().opened(state.node, connected.session());
             services.reached(ClientStage.CONNECTED, config.name(), state.node);
             if (!state.previousNode.isEmpty()) {
@@ -353,10 +363,16 @@ final class Connection {
     long execute(Step.Statement statement) {
         ActorRef<SessionProtocol.Command> session = state.session.orElseThrow();
         ActorRef<SessionProtocol.Event> events = state.relay.orElseThrow().narrow();
-        isLastPrepared = statement.script().isEmpty();
+        Optional<String> sql = state.tap.orElseThrow().fromClient(statement.sql());
+        isLastPrepared = statement.script().isEmpty() && sql.equals(Optional.of(statement.sql()));
+        if (sql.isEmpty()) {
+            // The client cannot know that the server never got the statement.
+            events.tell(new SessionProtocol.Closed("08006", "connection reset", Long.MAX_VALUE));
+            return ++state.lastRequestId;
+        }
         if (!isLastPrepared) {
             session.tell(new SessionProtocol.Execute(
-                    ++state.lastRequestId, statement.sql(), List.of(), events));
+                    ++state.lastRequestId, sql.get(), List.of(), events));
             services.reached(ClientStage.SEND, config.name(), state.node);
             return state.lastRequestId;
         }
@@ -390,8 +406,10 @@ final class Connection {
     /**
      * The last statement was answered. If that was said of its preparation, the session has not got
      * it, and what it still says of running it is skipped.
+     *
+     * @return the client's result; empty if a fault has reset the connection
      */
-    void answered(long requestId, StatementResult result) {
+    Optional<StatementResult> answered(long requestId, StatementResult result) {
         if (FORGETTING.contains(result.commandTag())) {
             preparedBySql.clear();
         } else if (requestId < state.lastRequestId) {
@@ -399,6 +417,7 @@ final class Connection {
             preparedBySql.values().remove(newest);
             state.lastRequestId++;
         }
+        return state.tap.orElseThrow().fromServer(result);
     }
 
     /** Whether the session that was closed never began the last statement sent to it. */

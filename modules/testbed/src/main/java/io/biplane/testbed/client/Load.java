@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 
 import io.biplane.testbed.measure.ErrorTally;
 import io.biplane.testbed.measure.Samples;
+import io.biplane.testbed.tap.Taps;
 
 import java.util.List;
 import java.util.Map;
@@ -18,13 +19,15 @@ public final class Load {
     private final Samples samples;
     private final ErrorTally errors;
     private final Set<String> readingAllRegions = new TreeSet<>();
+    private final Taps taps;
     /** By their numbers. */
     private final Map<Integer, ActorRef<SqlClient.Command>> clients = new TreeMap<>();
 
     /** Where its clients connect; a failover changes it. */
     private String virtualCluster;
 
-    Load(LoadConfig config) {
+    Load(LoadConfig config, Taps taps) {
+        this.taps = taps;
         this.config = config;
         this.virtualCluster = config.virtualCluster();
         this.samples = new Samples(
@@ -35,6 +38,11 @@ public final class Load {
     /** What it was begun with. */
     public LoadConfig config() {
         return config;
+    }
+
+    /** The faults that wait for its transactions. */
+    Taps taps() {
+        return taps;
     }
 
     /** What its operations came to so far. */

@@ -20,6 +20,7 @@ import io.biplane.testbed.history.HistoryEvent;
 import io.biplane.testbed.measure.ErrorTally;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.result.ErrorTotal;
+import io.biplane.testbed.tap.Taps;
 import io.biplane.testbed.workload.ClientOperation;
 import io.biplane.testbed.workload.Step;
 import io.biplane.testbed.workload.Workload;
@@ -64,6 +65,7 @@ public final class Loads {
     private static final Pattern PLACEHOLDER = Pattern.compile("'[^']*'|\"[^\"]*\"|\\$([0-9]+)");
 
     private final List<String> otherClientHosts = new ArrayList<>();
+    private final List<Taps> otherTaps = new ArrayList<>();
     private final Map<String, Runnable> instanceStarts = new TreeMap<>();
     private final SimClusters clusters;
     private final Simulation simulation;
@@ -161,7 +163,8 @@ public final class Loads {
 
     /** Adds the machine of a load's clients; nothing is sent yet. */
     public void add(LoadConfig config) {
-        if (loads.putIfAbsent(config.name(), new Load(config)) != null) {
+        if (loads.putIfAbsent(config.name(), new Load(config, new Taps(simulation::nowNanos)))
+                != null) {
             throw new IllegalArgumentException("two loads are called " + config.name());
         }
         machinesOf(config).forEach(this::addHost);
@@ -233,6 +236,27 @@ public final class Loads {
     /** Counts a machine that runs no load among the clients of every cluster. */
     public void addClientHost(String host) {
         otherClientHosts.add(host);
+    }
+
+    /** Lets faults of all clients strike connections that belong to no load. */
+    public void addTaps(Taps taps) {
+        otherTaps.add(taps);
+    }
+
+    /** Those of one load, or of all clients. */
+    public List<Taps> taps(Optional<String> load) {
+        return load.map(name -> List.of(load(name).taps()))
+                .orElseGet(() -> Stream.concat(
+                                loads.values().stream().map(Load::taps), otherTaps.stream())
+                        .toList());
+    }
+
+    /** The machines of all clients. */
+    public List<String> clientHosts() {
+        return Stream.concat(
+                        loads.keySet().stream().flatMap(load -> hostsOf(load).stream()),
+                        otherClientHosts.stream())
+                .toList();
     }
 
     /**
@@ -368,7 +392,7 @@ public final class Loads {
                     load.add(
                             i,
                             context.spawn(
-                                    SqlClient.create(services, config, recorder),
+                                    SqlClient.create(services, config, recorder, load.taps()),
                                     "client-" + (i + 1)));
                 }
             }

@@ -18,6 +18,7 @@ import io.biplane.sql.session.StatementResult;
 import io.biplane.sqlserver.session.SessionProtocol;
 import io.biplane.testbed.client.OperationRecorder.Ending;
 import io.biplane.testbed.measure.Samples;
+import io.biplane.testbed.tap.Taps;
 import io.biplane.testbed.workload.ScriptState;
 import io.biplane.testbed.workload.Step;
 
@@ -168,7 +169,8 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
             TimerScheduler<Command> timers,
             HostServices services,
             ClientConfig config,
-            OperationRecorder recorder) {
+            OperationRecorder recorder,
+            Taps taps) {
         super(context);
         this.services = services;
         this.timers = timers;
@@ -176,7 +178,7 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
         this.recorder = recorder;
         this.random = services.random(
                 "workload." + config.load().name() + ".client-" + (config.number() + 1));
-        this.connection = new Connection(context, timers, services, config);
+        this.connection = new Connection(context, timers, services, config, taps);
         recorder.started(
                 config, connection, () -> Stream.concat(running.stream(), backlog.stream()));
         connection.open("");
@@ -185,9 +187,9 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
 
     /** A client that begins to connect at once and sends its first operation when it is due. */
     public static Behavior<Command> create(
-            HostServices services, ClientConfig config, OperationRecorder recorder) {
+            HostServices services, ClientConfig config, OperationRecorder recorder, Taps taps) {
         return Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new SqlClient(context, timers, services, config, recorder)));
+                timers -> new SqlClient(context, timers, services, config, recorder, taps)));
     }
 
     @Override
@@ -373,8 +375,9 @@ public final class SqlClient extends AbstractBehavior<SqlClient.Command> {
         if (event instanceof SessionProtocol.Reply reply) {
             if (running.isPresent()
                     && connection.isAnswerToLast(reply.requestId(), reply.result())) {
-                connection.answered(reply.requestId(), reply.result());
-                onReply(reply.result());
+                connection
+                        .answered(reply.requestId(), reply.result())
+                        .ifPresentOrElse(this::onReply, () -> onConnectionGone(false, "08006"));
             }
         } else if (event instanceof SessionProtocol.Closed closed) {
             onConnectionGone(connection.lastNeverBegan(closed), closed.sqlState());

@@ -10,6 +10,9 @@ import io.biplane.kernel.network.PacketVerdict;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.node.files.ObjectStore;
 import io.biplane.testbed.cluster.NodeVolume;
+import io.biplane.testbed.strike.Strike;
+import io.biplane.testbed.tap.ConnectionFault;
+import io.biplane.testbed.tap.Taps;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -19,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Begins faults of machines and of the network between them, by the machines' names. */
@@ -306,6 +310,55 @@ public final class Faults {
             }
         });
         return begun(fault.actsOnlyIf(() -> store.failedCount() > failedBefore));
+    }
+
+    /**
+     * Strikes the next transaction that writes, on the connections of some taps.
+     *
+     * @param table to which it must write; empty for any
+     * @param isRepeated whether it strikes each one until it is ended, and does not end at the
+     *     first
+     * @param listener gets the name of each struck client or connection
+     */
+    public Fault strike(
+            Strike strike,
+            List<Taps> taps,
+            Optional<String> table,
+            boolean isRepeated,
+            Consumer<String> listener) {
+        Fault fault = new Fault(simulation, strike.word());
+        ConnectionFault waiting = strike.fault(table, connection -> {
+            String name = connection.instance().orElse("connection " + connection.number());
+            listener.accept(name);
+            // The caller is an actor or an application's thread.
+            simulation.after(0, () -> {
+                simulation
+                        .trace()
+                        .fault(
+                                simulation.nowNanos(),
+                                "",
+                                "commits.strike",
+                                strike.word() + " " + name);
+                if (!isRepeated) {
+                    fault.end();
+                }
+            });
+        });
+        if (isRepeated) {
+            waiting.repeat();
+        }
+        taps.forEach(each -> each.arm(waiting));
+        simulation.trace().fault(simulation.nowNanos(), "", "commits.arm", strike.word());
+        fault.consistsOf(() -> {
+            if (fault.isInForce()) {
+                waiting.withdraw();
+                simulation
+                        .trace()
+                        .fault(simulation.nowNanos(), "", "commits.disarm", strike.word());
+                fault.ruleEnded();
+            }
+        });
+        return begun(fault);
     }
 
     private Fault begun(String name, List<ActiveRule> rules) {

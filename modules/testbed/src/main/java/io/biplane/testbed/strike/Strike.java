@@ -1,9 +1,13 @@
 package io.biplane.testbed.strike;
 
+import io.biplane.testbed.tap.ConnectionFault;
 import io.biplane.testbed.tap.ConnectionFault.Kind;
+import io.biplane.testbed.tap.ConnectionLog;
 import io.biplane.testbed.tap.Write;
 
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The faults with which each site is struck. */
 public enum Strike {
@@ -32,7 +36,7 @@ public enum Strike {
     }
 
     /** What happens to the struck transaction. */
-    String summary() {
+    public String summary() {
         return summary;
     }
 
@@ -43,5 +47,19 @@ public enum Strike {
 
     boolean aimsAt(Write write) {
         return write.isCommit() || this == FAIL_FIRST_WRITE;
+    }
+
+    /**
+     * A fault that waits for the next transaction that writes.
+     *
+     * @param table to which it must write; empty for any
+     */
+    public ConnectionFault fault(Optional<String> table, Consumer<ConnectionLog> listener) {
+        Optional<String> name = table.map(Write::tableName);
+        return new ConnectionFault(
+                kind,
+                write -> aimsAt(write) && name.stream().allMatch(write.tables()::contains),
+                0,
+                listener);
     }
 }

@@ -11,6 +11,10 @@ public final class ConnectionFault {
     private int skips;
     private boolean isWithdrawn;
     private boolean isUnderWay;
+    private boolean isRepeated;
+
+    /** Whether a connection has it, so that other taps in which it is armed pass it over. */
+    private boolean isTaken;
 
     /** What happens, and when. */
     public enum Kind {
@@ -53,6 +57,32 @@ public final class ConnectionFault {
         this.listener = listener;
     }
 
+    /** Lets it strike each write that suits it, until it is withdrawn. */
+    public void repeat() {
+        isRepeated = true;
+    }
+
+    boolean isRepeated() {
+        return isRepeated;
+    }
+
+    /** The fault for one request: itself, or if it repeats, a copy that never waits. */
+    ConnectionFault take() {
+        if (!isRepeated) {
+            isTaken = true;
+            return this;
+        }
+        ConnectionFault copy = new ConnectionFault(kind, aim, 0, listener);
+        copy.withdraw();
+        return copy;
+    }
+
+    /** It has not struck the request for which it was taken. */
+    void release() {
+        isTaken = false;
+        isUnderWay = false;
+    }
+
     /** Keeps it from striking, unless it {@link #isUnderWay}. */
     public void withdraw() {
         isWithdrawn = true;
@@ -76,7 +106,7 @@ public final class ConnectionFault {
     }
 
     boolean isDue(Write write) {
-        return skips == 0 && aim.test(write);
+        return !isTaken && skips == 0 && aim.test(write);
     }
 
     void count(Write write) {

@@ -23,8 +23,8 @@ import java.util.List;
  * error. A first write is failed in the same way.
  */
 public final class Tap {
-    private static final SqlError INJECTED = SqlError.restart("injected by Chaos.failCommit")
-            .hint("Run the whole transaction again.");
+    private static final SqlError INJECTED =
+            SqlError.restart("injected by fail_commit").hint("Run the whole transaction again.");
 
     private static final SqlError INJECTED_AT_WRITE =
             SqlError.restart("injected at the first write").hint(INJECTED.hint());
@@ -218,12 +218,17 @@ public final class Tap {
         if (now.ending() == Request.Ending.AUTO_COMMIT && !exchange.hasWritten()) {
             return;
         }
-        SqlError error = now.ending() == Request.Ending.NONE
-                ? INJECTED_AT_WRITE
-                : now.fault().kind() == Kind.FAIL_COMMIT ? INJECTED : AMBIGUOUS;
+        SqlError error = errorOf(now.fault().kind());
         edited.report(ServerStream.Severity.ERROR, error);
         exchange.failed(new ServerError(error.code(), "injected", "", ""));
         strikeIfUnderWay(now.fault());
+    }
+
+    /** The error with which a fault answers. */
+    static SqlError errorOf(Kind kind) {
+        return kind == Kind.FAIL_FIRST_WRITE
+                ? INJECTED_AT_WRITE
+                : kind == Kind.FAIL_COMMIT ? INJECTED : AMBIGUOUS;
     }
 
     /** Lets a commit succeed, and answers it with 40003. */

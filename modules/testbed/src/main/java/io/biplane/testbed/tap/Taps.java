@@ -92,6 +92,7 @@ public final class Taps {
 
     /** Whether a fault or an observer needs to see each request whole. */
     boolean isWatched() {
+        armed.removeIf(ConnectionFault::isWithdrawn);
         return observer != null || !armed.isEmpty();
     }
 
@@ -209,16 +210,18 @@ public final class Taps {
                 .findFirst()
                 .filter(fault -> suits.test(fault.kind()))
                 .orElse(null);
-        armed.remove(due);
+        if (due != null && !due.isRepeated()) {
+            armed.remove(due);
+        }
         armed.stream()
                 .filter(fault -> suits.test(fault.kind()))
                 .forEach(fault -> fault.count(write));
-        return due;
+        return due == null ? null : due.take();
     }
 
     /** A fault that was taken has not struck, and keeps its precedence. */
     void putBack(ConnectionFault fault) {
-        fault.setUnderWay(false);
+        fault.release();
         armed.addFirst(fault);
     }
 

@@ -3,7 +3,8 @@
  * faults at them.
  *
  * <p>Entry type: {@link io.biplane.testbed.tap.Taps}. A tap does no I/O, and one thread at a time
- * may use it: the application thread that has the turn, or for real sockets the simulation's.
+ * may use it: the application thread that has the turn, or for real sockets and loads the
+ * simulation's.
  */
 @NullMarked
 package io.biplane.testbed.tap;

@@ -1,5 +1,6 @@
 package io.biplane.scenario.language.bind;
 
+import io.biplane.scenario.timeline.CommitFault;
 import io.biplane.scenario.language.grammar.StreamKeys;
 import io.biplane.scenario.language.grammar.VerbShape;
 import io.biplane.scenario.language.schema.Fields;
@@ -189,7 +190,9 @@ record VerbBinder(Known known, VerbShape shape, Fields fields) {
                         "a statement that is refused gives no rows",
                         "leave out 'rows' or 'expect_error'");
             case AdminVerb.SetSetting set when set.refusal().isEmpty() -> checkSetting(set);
-            case StreamVerb.Failover failover when failover.isPlanned() -> checkPlanned(failover);
+            case CommitFault fault when fault.aim().table().filter(String::isBlank).isPresent() ->
+report("table", "'table' is empty", "name one, as in table: orders, or leave it out");
+case StreamVerb.Failover failover when failover.isPlanned() -> checkPlanned(failover);
             case StreamVerb.Failback failback when !has("expect_error") -> checkFailback(failback);
             case ProcessVerb.Rollout rollout -> checkRollout(rollout);
             case ProcessVerb.CrashSqlServer crash -> noteIfIdle(crash.virtualCluster());

@@ -23,7 +23,8 @@ public final class VerbKeys {
             drop_connections slow_disk disk_stall disk_full sync_error lost_sync torn_tail
             damage_disk slow_cpu lose_cores heap_pressure clock_jump clock_skew crash_sql_server
             abandon_transaction pause_clients connection_storm hostile_client
-            object_store_outage heal
+            lose_commit_reply drop_before_commit fail_commit fail_first_write ambiguous_commit
+            ambiguous_rollback object_store_outage heal
             """.split("\\s+"));
 
     /** All verbs: operations, then faults. */
