@@ -331,7 +331,9 @@ final class LastingFaults {
         }
         Set<String> links = new TreeSet<>();
         List<List<String>> sides = firing.sides();
-        int senders = firing.step().verb() instanceof NetworkFault.OneWay ? 1 : sides.size();
+        int senders = firing.step().verb() instanceof NetworkFault fault
+                ? fault.senderCount()
+                : sides.size();
         for (int from = 0; from < senders; from++) {
             for (int to = 0; to < sides.size(); to++) {
                 for (String one : from == to ? List.<String>of() : sides.get(from)) {

@@ -1,6 +1,5 @@
 package io.biplane.runner;
 
-import io.biplane.scenario.timeline.CommitFault;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.key.Int8Span;
 import io.biplane.node.supervisor.EngineKind;
@@ -19,6 +18,7 @@ import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.ApplicationFault;
 import io.biplane.scenario.timeline.ClientFault;
+import io.biplane.scenario.timeline.CommitFault;
 import io.biplane.scenario.timeline.InstanceFault;
 import io.biplane.scenario.timeline.LinkNoise;
 import io.biplane.scenario.timeline.MachineFault;
@@ -119,7 +119,9 @@ public final class Translation {
                 clockError(verb),
                 verb instanceof MachineFault.DamageDisk damage
                         ? Optional.of(volume(damage).store())
-                        : Optional.empty());
+                        : Optional.empty(),
+                !verb.has(VerbFacts.Trait.ENDS_NO_SERVER),
+                !verb.has(VerbFacts.Trait.KEEPS_PROCESS));
     }
 
     static Impairment impairment(NetworkFault.SlowNetwork slow) {
@@ -147,11 +149,8 @@ public final class Translation {
     }
 
     private static ClockError clockError(Verb verb) {
-        if (verb instanceof MachineFault.ClockJump jump) {
-            return new ClockError(jump.byNanos(), 0);
-        }
-        return verb instanceof MachineFault.ClockSkew skew
-                ? new ClockError(0, skew.driftPpm())
+        return verb instanceof MachineFault.OfClock fault
+                ? new ClockError(fault.byNanos(), fault.driftPpm())
                 : ClockError.NONE;
     }
 
@@ -169,7 +168,8 @@ public final class Translation {
                 Action.STOPS;
             case MachineFault.Pause _, MachineFault.StallActor _, NetworkFault _, ProcessVerb _ ->
                 Action.STOPS;
-            case ClientFault _, CommitFault _,
+            case ClientFault _,
+                    CommitFault _,
                     ApplicationFault _,
                     AdminVerb _,
                     StreamVerb _,

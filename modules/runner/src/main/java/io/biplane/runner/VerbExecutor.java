@@ -1,6 +1,5 @@
 package io.biplane.runner;
 
-import io.biplane.scenario.timeline.CommitFault;
 import io.biplane.runner.api.StepOutcome;
 import io.biplane.runner.budget.BudgetGuard;
 import io.biplane.runner.step.Disruptions;
@@ -14,6 +13,7 @@ import io.biplane.runner.step.Waiting;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.ApplicationFault;
 import io.biplane.scenario.timeline.ClientFault;
+import io.biplane.scenario.timeline.CommitFault;
 import io.biplane.scenario.timeline.InstanceFault;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.MarkVerb;
@@ -160,8 +160,12 @@ final class VerbExecutor {
             List<List<String>> all = new ArrayList<>(sides);
             switch (verb) {
                 case ClientFault fault -> all.add(world.loads().hostsOf(fault.load()));
-                case CommitFault fault -> all.add(fault.aim().load().map(world.loads()::hostsOf).orElseGet(world.loads()::clientHosts));
-case ApplicationFault _ -> all.add(List.of(Border.HOST));
+                case CommitFault fault ->
+                    all.add(fault.aim()
+                            .load()
+                            .map(world.loads()::hostsOf)
+                            .orElseGet(world.loads()::clientHosts));
+                case ApplicationFault _ -> all.add(List.of(Border.HOST));
                 case InstanceFault fault -> all.add(List.of(fault.host()));
                 case ProcessVerb.MoveNode move -> all.add(List.of(move.to().toString()));
                 case NetworkFault.Partition partition ->
@@ -404,16 +408,25 @@ case ApplicationFault _ -> all.add(List.of(Border.HOST));
     }
 
     private Optional<String> objection(Firing firing) {
-        if (firing.step().verb() instanceof ApplicationFault) {
-            return Optional.empty(); // it has happened already
-        }
-        if (firing.step().verb() instanceof InstanceFault) {
-            return Optional.empty(); // the budget protects the cluster
-        }
-        return guard.objection(
-                firing.step(),
-                effects.withoutClients(firing.sides()),
-                firing.progress().atNanos());
+        return switch (firing.step().verb()) {
+            // One has happened already, and the other spares the cluster, which the budget
+            // protects.
+            case ApplicationFault _, InstanceFault _ -> Optional.empty();
+            case ProcessVerb _,
+                    AdminVerb _,
+                    StreamVerb _,
+                    MachineFault _,
+                    NetworkFault _,
+                    ClientFault _,
+                    CommitFault _,
+                    ObjectStoreOutage _,
+                    Remedy _,
+                    MarkVerb _ ->
+                guard.objection(
+                        firing.step(),
+                        effects.withoutClients(firing.sides()),
+                        firing.progress().atNanos());
+        };
     }
 
     /**
@@ -556,7 +569,7 @@ case ApplicationFault _ -> all.add(List.of(Border.HOST));
             case NetworkFault fault -> faultVerbs.begin(fault, firing);
             case ClientFault fault -> faultVerbs.begin(fault, firing);
             case CommitFault fault -> faultVerbs.begin(fault, firing);
-case ObjectStoreOutage _ -> faultVerbs.failObjectStore(firing);
+            case ObjectStoreOutage _ -> faultVerbs.failObjectStore(firing);
             case ApplicationFault fault -> FaultVerbs.recordApplicationFault(fault, firing);
             case InstanceFault fault -> instanceVerbs.begin(fault, firing);
             case Remedy.Heal heal -> lasting.heal(heal, firing);

@@ -43,10 +43,6 @@ record FaultWindows(List<FaultWindow> steps) {
 
     private static final Pattern QUOTED = Pattern.compile("\"([^\"]+)\"");
 
-    /** Verbs that name a node for some time, and end no process and no server there. */
-    private static final List<String> END_NOTHING =
-            List.of("add_node", "hostile_client", "abandon_transaction");
-
     private static final Set<Subject> WAYS = EnumSet.of(Subject.LINK, Subject.LATENCY);
 
     /**
@@ -165,18 +161,17 @@ record FaultWindows(List<FaultWindow> steps) {
     /** The step in force at an instant that names a machine and can do such a thing to it. */
     Optional<Cause> bringingAbout(Kind kind, String host, long at) {
         FaultWindows able = new FaultWindows(steps.stream()
-                .filter(step -> isInForce(step, at, at) && canDo(step.action().verb(), kind))
+                .filter(step -> isInForce(step, at, at) && canDo(step.action(), kind))
                 .toList());
         return subjects(kind).stream()
                 .flatMap(subject -> able.last(host, at, at, subject).stream())
                 .findFirst();
     }
 
-    /** A decommission drains its node, and leaves the process running. */
-    private static boolean canDo(String verb, Kind kind) {
+    private static boolean canDo(Action action, Kind kind) {
         return switch (kind) {
-            case PROCESS_DOWN -> !END_NOTHING.contains(verb) && !verb.equals("decommission");
-            case SERVICE -> !END_NOTHING.contains(verb);
+            case PROCESS_DOWN -> action.mayEndProcess();
+            case SERVICE -> action.mayEndServer();
             default -> true;
         };
     }

@@ -11,7 +11,6 @@ import io.biplane.testbed.replication.Leg;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -63,16 +62,8 @@ final class Replacements {
     }
 
     private static Optional<String> backedUp(TimelineStep step, String collection) {
-        if (step.verb() instanceof AdminVerb.Sql sql
-                && sql.statement().contains("'" + collection + "'")
-                && sql.statement()
-                        .toUpperCase(Locale.ROOT)
-                        .matches("(?s).*\\bBACKUP\\b.*\\bINTO\\b.*")) {
-            return Optional.of(sql.virtualCluster());
-        }
-        return step.verb() instanceof AdminVerb.Backup backup
-                        && backup.collection().equals(collection)
-                ? Optional.of(backup.virtualCluster())
+        return step.verb() instanceof AdminVerb admin
+                ? admin.backedUpTo(collection)
                 : Optional.empty();
     }
 

@@ -75,10 +75,12 @@ final class WrongClocks {
     }
 
     private long moreNanos(TimelineStep step, long atNanos) {
-        if (step.verb() instanceof MachineFault.ClockSkew skew) {
-            return (long) (skew.driftPpm() / 1e6 * step.forNanos().orElse(horizonNanos - atNanos));
-        }
-        return step.verb() instanceof MachineFault.ClockJump jump ? jump.byNanos() : 0;
+        return step.verb() instanceof MachineFault.OfClock fault
+                ? fault.byNanos()
+                        + (long) (fault.driftPpm()
+                                / 1e6
+                                * step.forNanos().orElse(horizonNanos - atNanos))
+                : 0;
     }
 
     private long offNanos(SimNode node) {

@@ -1,10 +1,21 @@
 package io.biplane.runner.shrink;
 
 import io.biplane.scenario.timeline.AdminVerb;
+import io.biplane.scenario.timeline.ApplicationFault;
+import io.biplane.scenario.timeline.ClientFault;
+import io.biplane.scenario.timeline.CommitFault;
+import io.biplane.scenario.timeline.InstanceFault;
+import io.biplane.scenario.timeline.MachineFault;
+import io.biplane.scenario.timeline.MarkVerb;
+import io.biplane.scenario.timeline.NetworkFault;
+import io.biplane.scenario.timeline.ObjectStoreOutage;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Remedies;
+import io.biplane.scenario.timeline.Remedy;
+import io.biplane.scenario.timeline.StreamVerb;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
+import io.biplane.scenario.timeline.VerbFacts;
 import io.biplane.scenario.timeline.VerbFacts.Effect;
 import io.biplane.testbed.result.FaultWindow;
 
@@ -15,7 +26,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -94,14 +104,44 @@ public record Pairings(List<Pair> pairs) {
         Verb second = step.verb();
         boolean isApart = Collections.disjoint(earlier.machines(), later.machines());
 
-        if (first instanceof AdminVerb.SetSetting
-                || first instanceof AdminVerb.HandOver && isApart) {
-            return !before.disturbs() && (step.disturbs() || second.effect() != Effect.NONE);
-        }
+        boolean mayPrepare =
+                !before.disturbs() && (step.disturbs() || second.effect() != Effect.NONE);
         boolean endsProcess =
                 second.effect() == Effect.ENDS || second instanceof ProcessVerb.Restart;
-        return first instanceof ProcessVerb.AddNode && second instanceof AdminVerb.Decommission
-                || first instanceof ProcessVerb.Drain && endsProcess && !isApart;
+        return switch (first) {
+            case AdminVerb.SetSetting _ -> mayPrepare;
+            case AdminVerb.HandOver _ -> isApart && mayPrepare;
+            case ProcessVerb.AddNode _ -> second instanceof AdminVerb.Decommission;
+            case ProcessVerb.Drain _ -> endsProcess && !isApart;
+            case ProcessVerb.Restart _,
+                    ProcessVerb.MoveNode _,
+                    ProcessVerb.Stop _,
+                    ProcessVerb.UpgradeBinary _,
+                    ProcessVerb.Rollback _,
+                    ProcessVerb.Rollout _,
+                    ProcessVerb.Kill _,
+                    ProcessVerb.PowerOff _,
+                    ProcessVerb.Wipe _,
+                    ProcessVerb.CrashSqlServer _,
+                    ProcessVerb.AbandonTransaction _,
+                    ProcessVerb.HostileClient _,
+                    AdminVerb.Finalize _,
+                    AdminVerb.Sql _,
+                    AdminVerb.Decommission _,
+                    AdminVerb.Split _,
+                    AdminVerb.Backup _,
+                    AdminVerb.Restore _,
+                    StreamVerb _,
+                    MachineFault _,
+                    NetworkFault _,
+                    ClientFault _,
+                    CommitFault _,
+                    ApplicationFault _,
+                    InstanceFault _,
+                    ObjectStoreOutage _,
+                    Remedy _,
+                    MarkVerb _ -> false;
+        };
     }
 
     /**
@@ -115,13 +155,12 @@ public record Pairings(List<Pair> pairs) {
             Function<String, TimelineStep> steps,
             List<Pair> remedies) {
         TimelineStep before = steps.apply(earlier.step());
-        boolean isClear = before.verb() instanceof AdminVerb.Decommission
-                || before.verb() instanceof ProcessVerb.Drain
-                        && later.fromNanos() - earlier.fromNanos()
-                                < before.forNanos().orElse(Long.MAX_VALUE)
-                        && remedies.stream()
-                                .noneMatch(remedy -> remedy.step().equals(earlier.step())
-                                        && remedy.atNanos() < later.fromNanos());
+        boolean isClear = before.verb().has(VerbFacts.Trait.CLEARS_NODES)
+                && later.fromNanos() - earlier.fromNanos()
+                        < before.forNanos().orElse(Long.MAX_VALUE)
+                && remedies.stream()
+                        .noneMatch(remedy -> remedy.step().equals(earlier.step())
+                                && remedy.atNanos() < later.fromNanos());
         return isClear
                 && steps.apply(later.step()).verb().facts().fault()
                 && !Collections.disjoint(earlier.machines(), later.machines());
@@ -129,16 +168,33 @@ public record Pairings(List<Pair> pairs) {
 
     /** The setting or the service that a statement changes; the next to change it undoes that. */
     private static Optional<String> changedBy(Verb verb) {
-        if (verb instanceof AdminVerb.SetSetting set) {
-            return Optional.of(set.virtualCluster() + " " + set.setting());
-        }
-        if (verb instanceof AdminVerb.Sql sql) {
-            Matcher changed = CHANGED.matcher(sql.statement().toLowerCase(Locale.ROOT));
-            return changed.find()
-                    ? Optional.of(sql.virtualCluster() + " " + changed.group(1))
-                    : Optional.empty();
-        }
-        return Optional.empty();
+        return switch (verb) {
+            case AdminVerb.SetSetting set ->
+                Optional.of(set.virtualCluster() + " " + set.setting());
+            case AdminVerb.Sql sql ->
+                CHANGED.matcher(sql.statement().toLowerCase(Locale.ROOT))
+                        .results()
+                        .findFirst()
+                        .map(changed -> sql.virtualCluster() + " " + changed.group(1));
+            case AdminVerb.Finalize _,
+                    AdminVerb.Decommission _,
+                    AdminVerb.TransferLease _,
+                    AdminVerb.TransferLeadership _,
+                    AdminVerb.Split _,
+                    AdminVerb.Backup _,
+                    AdminVerb.Restore _,
+                    ProcessVerb _,
+                    StreamVerb _,
+                    MachineFault _,
+                    NetworkFault _,
+                    ClientFault _,
+                    CommitFault _,
+                    ApplicationFault _,
+                    InstanceFault _,
+                    ObjectStoreOutage _,
+                    Remedy _,
+                    MarkVerb _ -> Optional.empty();
+        };
     }
 
     /** Those of which a file has both steps. */

@@ -42,8 +42,7 @@ public record Premises(List<String> steps, boolean restsOnAll, boolean needsLoad
         for (int i = 0; i < fired.size(); i++) {
             TimelineStep step = fired.get(i);
             boolean restsOnAll = step.verb().refusal().isPresent()
-                    || step.verb() instanceof AdminVerb.Decommission
-                    || step.verb() instanceof AdminVerb.Finalize
+                    || step.verb().has(VerbFacts.Trait.HAS_PRECONDITIONS)
                     || asksOfTheCluster(step);
             if ((restsOnAll || isStatement(step))
                     && failed.stream()

@@ -2,10 +2,12 @@ package io.biplane.runner.step;
 
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.timeline.AdminVerb;
+import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.Remedies;
 import io.biplane.scenario.timeline.StepTrigger;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
+import io.biplane.scenario.timeline.VerbFacts;
 import io.biplane.scenario.timeline.VerbFacts.Effect;
 import io.biplane.scenario.timeline.VerbFacts.Trait;
 
@@ -93,8 +95,10 @@ public final class PendingRemedies {
 
     /** The same, or one that may resume its process, or end it for a while. */
     public boolean mayEndPause(String machine) {
-        return mayStart(machine)
-                || isToCome(verb -> verb.effect() == Effect.RESUMES && verb.mayMean(machine))
+        VerbFacts pause = VerbFacts.of(MachineFault.Pause.class);
+        return isToCome(verb -> !verb.effect().stops()
+                        && Remedies.ends(verb.effect(), pause)
+                        && verb.mayMean(machine))
                 || mayEndForAWhile(machine, verb -> true);
     }
 

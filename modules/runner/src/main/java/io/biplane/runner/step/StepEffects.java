@@ -1,6 +1,5 @@
 package io.biplane.runner.step;
 
-import io.biplane.scenario.timeline.CommitFault;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.id.RangeId;
@@ -11,6 +10,7 @@ import io.biplane.scenario.timeline.ActorName;
 import io.biplane.scenario.timeline.AdminVerb;
 import io.biplane.scenario.timeline.ApplicationFault;
 import io.biplane.scenario.timeline.ClientFault;
+import io.biplane.scenario.timeline.CommitFault;
 import io.biplane.scenario.timeline.InstanceFault;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.MarkVerb;
@@ -100,7 +100,8 @@ public final class StepEffects {
             case ProcessVerb _,
                     MachineFault _,
                     NetworkFault _,
-                    ClientFault _, CommitFault _,
+                    ClientFault _,
+                    CommitFault _,
                     ObjectStoreOutage _,
                     ApplicationFault _,
                     InstanceFault _ ->

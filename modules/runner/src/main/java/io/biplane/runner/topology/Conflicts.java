@@ -125,7 +125,7 @@ public final class Conflicts {
     }
 
     private static boolean mayEndOthers(TimelineStep step) {
-        return step.verb() instanceof Remedy || step.verb().effect().starts();
+        return Remedies.mayEndOthers(step.verb());
     }
 
     private void note(TimelineStep step, TimelineStep earlier, List<Note> notes) {

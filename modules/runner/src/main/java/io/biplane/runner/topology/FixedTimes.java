@@ -1,11 +1,19 @@
 package io.biplane.runner.topology;
 
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.timeline.AdminVerb;
+import io.biplane.scenario.timeline.ApplicationFault;
+import io.biplane.scenario.timeline.ClientFault;
+import io.biplane.scenario.timeline.CommitFault;
+import io.biplane.scenario.timeline.InstanceFault;
 import io.biplane.scenario.timeline.MachineFault;
 import io.biplane.scenario.timeline.MarkVerb;
 import io.biplane.scenario.timeline.NetworkFault;
+import io.biplane.scenario.timeline.ObjectStoreOutage;
+import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StepTrigger;
+import io.biplane.scenario.timeline.StreamVerb;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
@@ -62,8 +70,23 @@ final class FixedTimes {
                     ? firesAt(scenario, step)
                     : Optional.empty();
         }
-        boolean endsByItsFor = (verb instanceof NetworkFault
-                        || verb instanceof MachineFault.OfProcessor && verb.outlivesProcess())
+        // The end of other faults may wait for nodes to start.
+        boolean isOverWhenHealed = switch (verb) {
+            case NetworkFault _ -> true;
+            case MachineFault.OfProcessor _ -> verb.outlivesProcess();
+            case ProcessVerb _,
+                    AdminVerb _,
+                    StreamVerb _,
+                    MachineFault _,
+                    ClientFault _,
+                    CommitFault _,
+                    ApplicationFault _,
+                    InstanceFault _,
+                    ObjectStoreOutage _,
+                    Remedy _,
+                    MarkVerb _ -> false;
+        };
+        boolean endsByItsFor = isOverWhenHealed
                 && scenario.budget().quiet().isEmpty()
                 && scenario.timeline().stream().noneMatch(other -> other.verb() instanceof Remedy);
         return endsByItsFor

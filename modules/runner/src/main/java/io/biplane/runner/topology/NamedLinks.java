@@ -30,7 +30,7 @@ record NamedLinks(List<String> all, Function<Target, Stream<String>> nodes) {
         }
         Optional<BiPredicate<String, String>> cuts = links(cut);
         Optional<BiPredicate<String, String>> own = links(fault);
-        if (cuts.isEmpty() || own.isEmpty() || mayMeetClients(fault)) {
+        if (cuts.isEmpty() || own.isEmpty() || fault.mayMeetClients()) {
             return false;
         }
         List<Boolean> areCut = all.stream()
@@ -46,15 +46,8 @@ record NamedLinks(List<String> all, Function<Target, Stream<String>> nodes) {
         long apart = fault.sides().stream()
                 .filter(side -> !isKnown(side) || !isolated.containsAll(named(side)))
                 .count();
-        boolean hasThirdSide = fault instanceof NetworkFault.Partition && mayMeetClients(fault);
+        boolean hasThirdSide = fault instanceof NetworkFault.Partition && fault.mayMeetClients();
         return apart == 0 || apart == 1 && fault.sides().size() > 1 && !hasThirdSide;
-    }
-
-    private static boolean mayMeetClients(NetworkFault fault) {
-        return fault instanceof NetworkFault.Isolate
-                || fault instanceof NetworkFault.Partition partition
-                        && partition.clientsSide().isPresent()
-                || fault.targets().anyMatch(Target.Clients.class::isInstance);
     }
 
     /** Between nodes; empty when a run decides which they are. */
@@ -75,8 +68,8 @@ record NamedLinks(List<String> all, Function<Target, Stream<String>> nodes) {
             return Optional.of((from, to) -> taken.contains(from) || taken.contains(to));
         }
         // A ring has one side, and so no link here.
-        int senders = fault instanceof NetworkFault.OneWay ? 1 : sides.size();
-        return Optional.of((from, to) -> IntStream.range(0, senders)
+
+        return Optional.of((from, to) -> IntStream.range(0, fault.senderCount())
                 .filter(one -> sides.get(one).contains(from))
                 .anyMatch(one -> IntStream.range(0, sides.size())
                         .anyMatch(other -> other != one && sides.get(other).contains(to))));

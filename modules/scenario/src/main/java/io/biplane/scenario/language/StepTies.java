@@ -7,6 +7,7 @@ import io.biplane.scenario.language.grammar.VerbKeys;
 import io.biplane.scenario.language.grammar.VerbShape;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.timeline.ProcessVerb;
+import io.biplane.scenario.timeline.Remedies;
 import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts;
@@ -49,9 +50,7 @@ record StepTies(List<Tree> steps) {
         return steps.stream()
                 .filter(fault -> stays(fault)
                         && (isNamedBy(remedy, fault)
-                                || has(remedy, Remedy.Resume.class)
-                                        && is(fault, VerbFacts::endsWithResume)
-                                        && mayMeet(fault, remedy)))
+                                || has(remedy, Remedy.Resume.class) && mayEnd(remedy, fault)))
                 .toList();
     }
 
@@ -102,13 +101,17 @@ record StepTies(List<Tree> steps) {
         for (Tree above : steps.subList(0, steps.indexOf(restart))) {
             if (isRestart(above) && nodes(above).equals(nodes(restart))) {
                 down.clear();
-            } else if (stays(above)
-                    && is(above, fault -> fault.endsWithStart() || fault.endsWithProcess())
-                    && mayMeet(above, restart)) {
+            } else if (stays(above) && mayEnd(restart, above)) {
                 down.add(above);
             }
         }
         return down;
+    }
+
+    /** Whether a step ends a fault by what it does to processes, on a node that both may have. */
+    private static boolean mayEnd(Tree remedy, Tree fault) {
+        return is(remedy, one -> is(fault, other -> Remedies.ends(one.effect(), other)))
+                && mayMeet(fault, remedy);
     }
 
     private static boolean stays(Tree step) {

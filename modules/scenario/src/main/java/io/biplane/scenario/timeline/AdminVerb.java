@@ -9,16 +9,45 @@ import io.biplane.scenario.timeline.VerbFacts.Trait;
 import io.biplane.sql.parse.Secrets;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** What an administrator does by SQL or by a call of the cluster. */
 public sealed interface AdminVerb extends Verb {
+    /** The virtual cluster that it backs up to a collection, if it does. */
+    default Optional<String> backedUpTo(String collection) {
+        return switch (this) {
+            case Backup backup ->
+                Optional.of(backup.virtualCluster())
+                        .filter(_ -> backup.collection().equals(collection));
+            case Sql sql ->
+                Optional.of(sql.virtualCluster())
+                        .filter(_ -> sql.statement().contains("'" + collection + "'")
+                                && sql.statement()
+                                        .toUpperCase(Locale.ROOT)
+                                        .matches("(?s).*\\bBACKUP\\b.*\\bINTO\\b.*"));
+            case Finalize _, SetSetting _, Decommission _, HandOver _, Split _, Restore _ ->
+                Optional.empty();
+        };
+    }
+
+    /** Whether it may change the cluster setting of that name. */
+    default boolean maySet(String setting) {
+        return switch (this) {
+            case SetSetting set -> set.setting().equals(setting);
+            case Sql sql -> sql.statement().toLowerCase(Locale.ROOT).contains(setting);
+            case Finalize _ -> setting.equals("version");
+            case Decommission _, HandOver _, Split _, Backup _, Restore _ -> false;
+        };
+    }
+
     /** {@code finalize}: {@code SET CLUSTER SETTING version} in one virtual cluster. */
     @Declared(
             word = "finalize",
             role = Role.OPERATION,
             course = Course.STATEMENT,
             cost = Cost.NONE,
+            traits = {Trait.HAS_PRECONDITIONS, Trait.SETS_VERSION},
             doc = "Sets the active version of one virtual cluster (SET CLUSTER SETTING version).")
     record Finalize(
             @Key(
@@ -128,7 +157,14 @@ public sealed interface AdminVerb extends Verb {
             role = Role.OPERATION,
             course = Course.WORKS,
             cost = Cost.NONE,
-            traits = {Trait.CHANGES_MEMBERS, Trait.MOVES_REPLICAS},
+            traits = {
+                Trait.CHANGES_MEMBERS,
+                Trait.MOVES_REPLICAS,
+                Trait.DISTURBS,
+                Trait.HAS_PRECONDITIONS,
+                Trait.KEEPS_PROCESS,
+                Trait.CLEARS_NODES
+            },
             doc = "Removes a node permanently: its replicas move to other nodes, and then it is"
                     + " drained and decommissioned.")
     record Decommission(
@@ -155,6 +191,11 @@ public sealed interface AdminVerb extends Verb {
 
             Optional<Refusal> refusal)
             implements AdminVerb {
+        @Override
+        public boolean vacatesMachine() {
+            return !isOfWiped;
+        }
+
         /** As {@code --checks} of the modelled command. */
         public enum Checks {
             ENABLED,
@@ -195,6 +236,7 @@ public sealed interface AdminVerb extends Verb {
             role = Role.OPERATION,
             course = Course.REQUEST,
             cost = Cost.NONE,
+            traits = Trait.MOVES_RANGES,
             doc = "Asks a leaseholder to transfer its lease to another node, which must not be"
                     + " lagging or draining.")
     record TransferLease(
@@ -213,6 +255,7 @@ public sealed interface AdminVerb extends Verb {
             role = Role.OPERATION,
             course = Course.REQUEST,
             cost = Cost.NONE,
+            traits = Trait.MOVES_RANGES,
             doc = "Asks a Raft leader to transfer leadership to another node; the lease stays."
                     + " Leadership follows the lease, so a leader that holds the lease refuses.")
     record TransferLeadership(
@@ -232,6 +275,7 @@ public sealed interface AdminVerb extends Verb {
             role = Role.OPERATION,
             course = Course.STATEMENT,
             cost = Cost.NONE,
+            traits = Trait.MOVES_RANGES,
             doc =
                     "Splits a range of a table (ALTER TABLE … SPLIT AT). If a fault makes the statement fail, it is sent again.")
     record Split(

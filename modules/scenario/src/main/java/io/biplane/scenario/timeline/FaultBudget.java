@@ -62,7 +62,6 @@ public record FaultBudget(
         return !step.id().equals(step.group())
                 && (verb.facts().fault()
                         || verb.cost() == VerbFacts.Cost.NODES_IN_TURN
-                        || verb instanceof AdminVerb.Split
-                        || verb instanceof AdminVerb.HandOver);
+                        || verb.has(VerbFacts.Trait.MOVES_RANGES));
     }
 }

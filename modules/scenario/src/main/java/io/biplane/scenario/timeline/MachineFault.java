@@ -29,6 +29,14 @@ public sealed interface MachineFault extends Verb
         return !facts().endsWithProcess();
     }
 
+    /** Whether a node may end itself over it. */
+    default boolean mayEndProcess() {
+        return switch (this) {
+            case OfDisk _, OfClock _ -> true;
+            case OfProcessor _ -> false;
+        };
+    }
+
     /** Work takes longer, or stands still. */
     sealed interface OfProcessor extends MachineFault {}
 
@@ -70,7 +78,13 @@ public sealed interface MachineFault extends Verb
     }
 
     /** The wall clock is wrong. */
-    sealed interface OfClock extends MachineFault {}
+    sealed interface OfClock extends MachineFault {
+        /** How far it moves the clock at once. */
+        long byNanos();
+
+        /** How much faster it lets the clock run. */
+        double driftPpm();
+    }
 
     /** {@code pause}: the process stands still (SIGSTOP); packets wait. */
     @Declared(
@@ -387,6 +401,11 @@ public sealed interface MachineFault extends Verb
             long byNanos)
             implements OfClock {
         @Override
+        public double driftPpm() {
+            return 0;
+        }
+
+        @Override
         public String label(List<List<String>> names) {
             return labelled(names, ",") + " by " + Amounts.signed(byNanos);
         }
@@ -414,6 +433,11 @@ public sealed interface MachineFault extends Verb
                     doc = "Rate by which the clock runs fast or slow, on top of its own drift.")
             double driftPpm)
             implements OfClock {
+        @Override
+        public long byNanos() {
+            return 0;
+        }
+
         @Override
         public String label(List<List<String>> names) {
             return labelled(names, ",") + " by " + Amounts.number(driftPpm) + "ppm";

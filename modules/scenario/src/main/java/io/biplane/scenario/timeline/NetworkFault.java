@@ -30,10 +30,36 @@ public sealed interface NetworkFault extends Verb {
      * the same {@code all_nodes}. A cut or a loss one way never is; that is {@code isolate}.
      */
     default boolean isOnAllLinks() {
-        return !(this instanceof Partition || this instanceof OneWay)
-                && sides().size() == 2
+        boolean mayBe = switch (this) {
+            case HoldPackets _, DropConnections _, SlowNetwork _ -> true;
+            case Partition _, OneWay _, Isolate _, PartitionRing _ -> false;
+        };
+        return mayBe
                 && sides().stream().allMatch(side -> Target.GroupKind.ALL_NODES.isAllOf(side))
                 && sides().get(0).toString().equals(sides().get(1).toString());
+    }
+
+    /** How many of its sides, from the first, send packets that it acts on. */
+    default int senderCount() {
+        return switch (this) {
+            case OneWay _ -> 1;
+            case Partition _,
+                    Isolate _,
+                    PartitionRing _,
+                    HoldPackets _,
+                    DropConnections _,
+                    SlowNetwork _ -> sides().size();
+        };
+    }
+
+    /** Whether it may be on a link between a client and a node. */
+    default boolean mayMeetClients() {
+        boolean hasThem = switch (this) {
+            case Isolate _ -> true;
+            case Partition partition -> partition.clientsSide().isPresent();
+            case OfTwoSides _, PartitionRing _ -> false;
+        };
+        return hasThem || targets().anyMatch(Target.Clients.class::isInstance);
     }
 
     /** Whether nothing passes the links that it is on, for as long as it lasts. */

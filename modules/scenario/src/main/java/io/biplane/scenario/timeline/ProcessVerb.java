@@ -20,6 +20,26 @@ public sealed interface ProcessVerb extends Verb {
         return List.of(nodes());
     }
 
+    /** The release to which it takes its nodes, unless it is there to take them back. */
+    default Optional<ClusterVersion> newBinary() {
+        return switch (this) {
+            case UpgradeBinary upgrade -> Optional.of(upgrade.version());
+            case Rollout rollout -> rollout.version();
+            case Restart restart -> restart.version();
+            case Rollback _,
+                    AddNode _,
+                    MoveNode _,
+                    Drain _,
+                    Stop _,
+                    Kill _,
+                    PowerOff _,
+                    Wipe _,
+                    CrashSqlServer _,
+                    AbandonTransaction _,
+                    HostileClient _ -> Optional.empty();
+        };
+    }
+
     /**
      * {@code drain}: moves sessions, then leases, off the nodes; one after another when there are
      * several.
@@ -30,6 +50,7 @@ public sealed interface ProcessVerb extends Verb {
             course = Course.WORKS,
             effect = Effect.DRAINS,
             cost = Cost.NODES,
+            traits = Trait.CLEARS_NODES,
             doc = "Moves sessions, then leases and Raft leadership, off a node, starting with"
                     + " its virtual clusters. The node stays up. Several nodes are drained one"
                     + " after another.")
@@ -96,7 +117,13 @@ public sealed interface ProcessVerb extends Verb {
             course = Course.WORKS,
             effect = Effect.BOOTS,
             cost = Cost.NONE,
-            traits = {Trait.CHANGES_MEMBERS, Trait.MOVES_REPLICAS},
+            traits = {
+                Trait.CHANGES_MEMBERS,
+                Trait.MOVES_REPLICAS,
+                Trait.ENDS_NO_SERVER,
+                Trait.KEEPS_PROCESS,
+                Trait.JOINS
+            },
             doc = "Starts a node on a spare machine (spare_nodes), with the newest binary in"
                     + " the cluster, and joins it to the cluster. Several nodes join one after"
                     + " another.")
@@ -117,7 +144,7 @@ public sealed interface ProcessVerb extends Verb {
             course = Course.WORKS,
             effect = Effect.BOOTS,
             cost = Cost.NODES_IN_TURN,
-            traits = {Trait.CUTS_POWER, Trait.CHANGES_MEMBERS},
+            traits = {Trait.CUTS_POWER, Trait.CHANGES_MEMBERS, Trait.DISTURBS},
             doc = "Powers a node's machine off and starts the node from its disk on another"
                     + " machine, under a new address. Later steps use that machine's name.")
     record MoveNode(
@@ -161,6 +188,7 @@ public sealed interface ProcessVerb extends Verb {
             course = Course.WORKS,
             effect = Effect.REPLACES,
             cost = Cost.NODES_IN_TURN,
+            traits = Trait.SETS_VERSION,
             doc =
                     "Drains a node, stops it, and boots it with a newer binary; several nodes one after "
                             + "another.")
@@ -179,6 +207,7 @@ public sealed interface ProcessVerb extends Verb {
             course = Course.WORKS,
             effect = Effect.REPLACES,
             cost = Cost.NODES_IN_TURN,
+            traits = Trait.SETS_VERSION,
             doc =
                     "Drains a node, stops it, and boots it with an older binary; several nodes one after "
                             + "another.")
@@ -346,6 +375,7 @@ public sealed interface ProcessVerb extends Verb {
             role = Role.FAULT,
             course = Course.REQUEST,
             cost = Cost.NONE,
+            traits = {Trait.ENDS_NO_SERVER, Trait.KEEPS_PROCESS},
             doc = "A client begins a transaction, runs one statement and then stays silent. Its"
                     + " session ends with idle_in_transaction_session_timeout, or at a drain's time"
                     + " limit.")
@@ -368,7 +398,7 @@ public sealed interface ProcessVerb extends Verb {
             role = Role.FAULT,
             course = Course.REQUEST,
             cost = Cost.NONE,
-            traits = Trait.NO_SHORTHAND,
+            traits = {Trait.NO_SHORTHAND, Trait.ENDS_NO_SERVER, Trait.KEEPS_PROCESS},
             doc = "A client on a node sends requests of every kind, as one virtual cluster, for"
                     + " the keys of another. All must be refused; an answer ends the run.")
     record HostileClient(

@@ -1,5 +1,7 @@
 package io.biplane.scenario.timeline;
 
+import io.biplane.scenario.timeline.VerbFacts.Effect;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,10 +29,29 @@ public final class Remedies {
                 || isHealOfAll(remedy) && fault.verb().facts().endsWithHealOfAll();
     }
 
+    /** Whether a verb may heal faults, or bring nodes back. */
+    public static boolean mayEndOthers(Verb verb) {
+        return verb instanceof Remedy || verb.effect().starts();
+    }
+
     /** Whether a verb brings back the nodes that a fault has taken, if they are among its own. */
     public static boolean bringsBack(Verb remedy, Verb fault) {
-        return remedy.effect() == VerbFacts.Effect.RESUMES && fault.facts().endsWithResume()
-                || remedy.effect().starts() && fault.facts().endsWithStart();
+        return bringsBack(remedy.effect(), fault.facts());
+    }
+
+    private static boolean bringsBack(Effect remedy, VerbFacts fault) {
+        return remedy == Effect.RESUMES && fault.endsWithResume()
+                || remedy.starts() && fault.endsWithStart();
+    }
+
+    /** Whether a fault is over because a step ends the process that it has met. */
+    public static boolean endsWithProcess(Effect step, VerbFacts fault) {
+        return fault.endsWithProcess() && (step.stops() || step.starts());
+    }
+
+    /** Whether what a step does to the processes of its nodes ends a fault there, in either way. */
+    public static boolean ends(Effect step, VerbFacts fault) {
+        return bringsBack(step, fault) || endsWithProcess(step, fault);
     }
 
     /**

@@ -64,8 +64,7 @@ public record TimelineStep(
         return verb.facts().fault()
                 || isStorm
                 || verb.effect() == VerbFacts.Effect.REPLACES
-                || verb instanceof AdminVerb.Decommission
-                || verb instanceof ProcessVerb.MoveNode;
+                || verb.has(VerbFacts.Trait.DISTURBS);
     }
 
     /** Whether a node it acts on is drawn when it fires: {@code any_node}, {@code any_minority}. */

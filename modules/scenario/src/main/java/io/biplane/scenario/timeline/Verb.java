@@ -18,7 +18,8 @@ public sealed interface Verb
                 StreamVerb,
                 MachineFault,
                 NetworkFault,
-                ClientFault, CommitFault,
+                ClientFault,
+                CommitFault,
                 ApplicationFault,
                 InstanceFault,
                 ObjectStoreOutage,
@@ -77,6 +78,11 @@ public sealed interface Verb
     /** Whether it is declared with a trait. */
     default boolean has(VerbFacts.Trait trait) {
         return facts().traits().contains(trait);
+    }
+
+    /** Whether it takes a node that has its data off its machine. */
+    default boolean vacatesMachine() {
+        return changesMembers() && !has(VerbFacts.Trait.JOINS);
     }
 
     /** Why its keys make it no fault, whomever it befalls. */

@@ -118,6 +118,22 @@ public record VerbFacts(
         CHANGES_MEMBERS,
         /** Replicas are copied to other nodes because of it. */
         MOVES_REPLICAS,
+        /** An operation that tries the cluster as a fault does, also when it is done once. */
+        DISTURBS,
+        /** It splits a range, or moves one of its roles. */
+        MOVES_RANGES,
+        /** The cluster refuses it unless its nodes and their versions allow it. */
+        HAS_PRECONDITIONS,
+        /** It names a node for some time, and ends no SQL server there. */
+        ENDS_NO_SERVER,
+        /** It names a node for some time, and leaves its process running. */
+        KEEPS_PROCESS,
+        /** It is there to change a version, which must differ from those before it. */
+        SETS_VERSION,
+        /** It adds a node to a cluster. */
+        JOINS,
+        /** It moves sessions and leases off its nodes, which need not end. */
+        CLEARS_NODES,
         /** Its first key does not stand for the whole, as in {@code kill: n3}, though it could. */
         NO_SHORTHAND
     }
@@ -134,9 +150,11 @@ public record VerbFacts(
         WORKS,
         /** It is over at once, and what it leaves can be ended. */
         LEAVES,
-        /** It is over when it has struck once, or is ended; with {@code for} it goes on striking. */
-WAITS,
-/** It goes on until it is ended. */
+        /**
+         * It is over when it has struck once, or is ended; with {@code for} it goes on striking.
+         */
+        WAITS,
+        /** It goes on until it is ended. */
         LASTS;
 
         /** Whether it has a beginning and an end, which a picture shows as a band. */

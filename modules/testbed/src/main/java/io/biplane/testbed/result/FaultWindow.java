@@ -55,6 +55,8 @@ public record FaultWindow(
      *     {@link #STOPS} for as long as it lasts
      * @param clock how it sets a clock wrong
      * @param damaged the store that it damages, by the name under which a node finds that
+     * @param mayEndServer whether it can be why an SQL server of its nodes has ended
+     * @param mayEndProcess the same of their processes
      */
     public record Action(
             String verb,
@@ -63,13 +65,24 @@ public record FaultWindow(
             Subject subject,
             long delayNanos,
             ClockError clock,
-            Optional<String> damaged) {
+            Optional<String> damaged,
+            boolean mayEndServer,
+            boolean mayEndProcess) {
         /** Lets nothing pass. */
         public static final long STOPS = Long.MAX_VALUE;
 
         /** One that lets nothing pass. */
         public Action(String verb, boolean isFault, boolean heals, Subject subject) {
-            this(verb, isFault, heals, subject, STOPS, ClockError.NONE, Optional.empty());
+            this(
+                    verb,
+                    isFault,
+                    heals,
+                    subject,
+                    STOPS,
+                    ClockError.NONE,
+                    Optional.empty(),
+                    true,
+                    true);
         }
 
         /** Whether it harms what a disk holds, and not its speed: that outlasts it. */

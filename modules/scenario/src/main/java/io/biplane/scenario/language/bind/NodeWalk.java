@@ -193,8 +193,7 @@ final class NodeWalk {
     /** The end of such a fault starts the node again, which is drained no more then. */
     private boolean mayHaveEndedItself(Event event) {
         return steps.stream()
-                .filter(step -> step.verb() instanceof MachineFault.OfDisk
-                        || step.verb() instanceof MachineFault.OfClock)
+                .filter(step -> step.verb() instanceof MachineFault fault && fault.mayEndProcess())
                 .filter(step -> !(step.trigger() instanceof StepTrigger.At at)
                         || at.atNanos() < event.atNanos())
                 .anyMatch(step -> step.verb().mayMean(event.node()));

@@ -281,7 +281,7 @@ record SettingCheck(ReadContext context) {
                 || context.failures() > 0
                 || scenario.timeline().stream()
                         .map(TimelineStep::verb)
-                        .anyMatch(SettingCheck::mayEmpty)) {
+                        .anyMatch(Verb::vacatesMachine)) {
             return;
         }
         long deadNanos = soonestDeadNanos(scenario, cluster);
@@ -315,11 +315,6 @@ record SettingCheck(ReadContext context) {
                                             : "")
                                     + ", or write 'kill'"));
         }
-    }
-
-    private static boolean mayEmpty(Verb verb) {
-        return verb instanceof ProcessVerb.MoveNode
-                || verb instanceof AdminVerb.Decommission leave && !leave.isOfWiped();
     }
 
     private static boolean wipesFounder(TimelineStep step, Scenario scenario, ClusterSpec cluster) {

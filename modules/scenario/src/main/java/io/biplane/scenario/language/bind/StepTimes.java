@@ -15,14 +15,11 @@ import io.biplane.scenario.timeline.TimelineStep;
 import io.biplane.scenario.timeline.Verb;
 import io.biplane.scenario.timeline.VerbFacts;
 import io.biplane.scenario.timeline.VerbFacts.Course;
-import io.biplane.scenario.timeline.VerbFacts.Effect;
 
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -36,9 +33,6 @@ final class StepTimes {
     static final long SPARE_NANOS = 20_000_000_000L;
 
     private static final String NO_TIME = "there is no time to measure this in: ";
-
-    private static final Set<Effect> END_PROCESSES =
-            EnumSet.of(Effect.ENDS, Effect.DRAINS_AND_ENDS, Effect.BOOTS, Effect.REPLACES);
 
     private final List<TimelineStep> steps;
     private final long horizonNanos;
@@ -263,10 +257,8 @@ final class StepTimes {
     }
 
     private static boolean mayEnd(TimelineStep step, TimelineStep rule) {
-        Effect effect = step.verb().effect();
         return step.verb() instanceof Remedy
-                || rule.verb().facts().endsWithProcess()
-                        && END_PROCESSES.contains(effect)
+                || Remedies.endsWithProcess(step.verb().effect(), rule.verb().facts())
                         && !areApart(step.verb(), rule.verb());
     }
 

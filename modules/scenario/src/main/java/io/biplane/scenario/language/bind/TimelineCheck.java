@@ -158,12 +158,7 @@ final class TimelineCheck {
                         .anyMatch(one -> one.name().equals(setting))
                 || all.stream()
                         .map(TimelineStep::verb)
-                        .anyMatch(verb -> verb instanceof AdminVerb.SetSetting set
-                                        && set.setting().equals(setting)
-                                || verb instanceof AdminVerb.Sql sql
-                                        && sql.statement()
-                                                .toLowerCase(Locale.ROOT)
-                                                .contains(setting));
+                        .anyMatch(verb -> verb instanceof AdminVerb admin && admin.maySet(setting));
         long soonestNanos = isSet
                 ? SettingDefinition.STORE_DEAD_NANOS_MIN
                 : SettingText.durationNanos(
@@ -191,10 +186,8 @@ final class TimelineCheck {
 
     /** A step that names no cluster is wrong only if it is in each that it may meet. */
     private void checkVersion(TimelineStep step, Clusters clusters, List<TimelineStep> all) {
-        boolean isForVersions = binary(step.verb()).isPresent()
-                || step.verb() instanceof ProcessVerb.Rollback
-                || step.verb() instanceof AdminVerb.Finalize;
-        if (!isForVersions || step.verb().refusal().isPresent()) {
+        if (!step.verb().has(VerbFacts.Trait.SETS_VERSION)
+                || step.verb().refusal().isPresent()) {
             return;
         }
         Function<ClusterNames, Optional<Mistake>> mistake = names -> clusters.spec(names)
@@ -445,13 +438,7 @@ final class TimelineCheck {
     }
 
     private static Optional<ClusterVersion> binary(Verb verb) {
-        if (verb instanceof ProcessVerb.UpgradeBinary upgrade) {
-            return Optional.of(upgrade.version());
-        }
-        if (verb instanceof ProcessVerb.Rollout rollout) {
-            return rollout.version();
-        }
-        return verb instanceof ProcessVerb.Restart restart ? restart.version() : Optional.empty();
+        return verb instanceof ProcessVerb process ? process.newBinary() : Optional.empty();
     }
 
     /** No mistake: another seed or variant of the file may have the nodes. */

@@ -1,6 +1,5 @@
 package io.biplane.scenario.language.bind;
 
-import io.biplane.scenario.timeline.CommitFault;
 import io.biplane.scenario.language.grammar.StreamKeys;
 import io.biplane.scenario.language.grammar.VerbShape;
 import io.biplane.scenario.language.schema.Fields;
@@ -12,12 +11,19 @@ import io.biplane.scenario.model.StreamSpec;
 import io.biplane.scenario.source.SourcePosition;
 import io.biplane.scenario.timeline.ActorName;
 import io.biplane.scenario.timeline.AdminVerb;
+import io.biplane.scenario.timeline.ApplicationFault;
+import io.biplane.scenario.timeline.ClientFault;
+import io.biplane.scenario.timeline.CommitFault;
 import io.biplane.scenario.timeline.Form;
+import io.biplane.scenario.timeline.InstanceFault;
 import io.biplane.scenario.timeline.Key;
 import io.biplane.scenario.timeline.MachineFault;
+import io.biplane.scenario.timeline.MarkVerb;
 import io.biplane.scenario.timeline.NetworkFault;
+import io.biplane.scenario.timeline.ObjectStoreOutage;
 import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.scenario.timeline.RangeRef;
+import io.biplane.scenario.timeline.Remedy;
 import io.biplane.scenario.timeline.StreamVerb;
 import io.biplane.scenario.timeline.Target;
 import io.biplane.scenario.timeline.Verb;
@@ -156,7 +162,38 @@ record VerbBinder(Known known, VerbShape shape, Fields fields) {
                 new MachineFault.StallActor(
                         known.ofCluster(nodes, replica.range().toString()), replica);
             case MachineFault.LoseCores written -> loseCores(written);
-            default -> verb;
+            case ProcessVerb.Drain _,
+                    ProcessVerb.Restart _,
+                    ProcessVerb.AddNode _,
+                    ProcessVerb.Stop _,
+                    ProcessVerb.UpgradeBinary _,
+                    ProcessVerb.Rollback _,
+                    ProcessVerb.Rollout _,
+                    ProcessVerb.Kill _,
+                    ProcessVerb.PowerOff _,
+                    ProcessVerb.Wipe _,
+                    AdminVerb.Finalize _,
+                    AdminVerb.SetSetting _,
+                    AdminVerb.Sql _,
+                    AdminVerb.Decommission _,
+                    AdminVerb.Split _,
+                    AdminVerb.Backup _,
+                    AdminVerb.Restore _,
+                    MachineFault.Pause _,
+                    MachineFault.StallActor _,
+                    MachineFault.SlowCpu _,
+                    MachineFault.HeapPressure _,
+                    MachineFault.OfDisk _,
+                    MachineFault.OfClock _,
+                    StreamVerb _,
+                    NetworkFault _,
+                    ClientFault _,
+                    CommitFault _,
+                    ApplicationFault _,
+                    InstanceFault _,
+                    ObjectStoreOutage _,
+                    Remedy _,
+                    MarkVerb _ -> verb;
         };
     }
 
@@ -190,9 +227,13 @@ record VerbBinder(Known known, VerbShape shape, Fields fields) {
                         "a statement that is refused gives no rows",
                         "leave out 'rows' or 'expect_error'");
             case AdminVerb.SetSetting set when set.refusal().isEmpty() -> checkSetting(set);
-            case CommitFault fault when fault.aim().table().filter(String::isBlank).isPresent() ->
-report("table", "'table' is empty", "name one, as in table: orders, or leave it out");
-case StreamVerb.Failover failover when failover.isPlanned() -> checkPlanned(failover);
+            case CommitFault fault
+            when fault.aim().table().filter(String::isBlank).isPresent() ->
+                report(
+                        "table",
+                        "'table' is empty",
+                        "name one, as in table: orders, or leave it out");
+            case StreamVerb.Failover failover when failover.isPlanned() -> checkPlanned(failover);
             case StreamVerb.Failback failback when !has("expect_error") -> checkFailback(failback);
             case ProcessVerb.Rollout rollout -> checkRollout(rollout);
             case ProcessVerb.CrashSqlServer crash -> noteIfIdle(crash.virtualCluster());
@@ -207,7 +248,44 @@ case StreamVerb.Failover failover when failover.isPlanned() -> checkPlanned(fail
                 needs("reorder_by", "reorder", "no packet is reordered");
                 needs("undetected", "corrupt", "no packet is damaged");
             }
-            default -> {}
+            case ProcessVerb.Drain _,
+                    ProcessVerb.Restart _,
+                    ProcessVerb.AddNode _,
+                    ProcessVerb.MoveNode _,
+                    ProcessVerb.Stop _,
+                    ProcessVerb.UpgradeBinary _,
+                    ProcessVerb.Rollback _,
+                    ProcessVerb.Kill _,
+                    ProcessVerb.PowerOff _,
+                    ProcessVerb.Wipe _,
+                    ProcessVerb.AbandonTransaction _,
+                    ProcessVerb.HostileClient _,
+                    AdminVerb.Finalize _,
+                    AdminVerb.SetSetting _,
+                    AdminVerb.Sql _,
+                    AdminVerb.Decommission _,
+                    AdminVerb.TransferLease _,
+                    AdminVerb.TransferLeadership _,
+                    AdminVerb.Split _,
+                    AdminVerb.Backup _,
+                    AdminVerb.Restore _,
+                    StreamVerb.Failover _,
+                    StreamVerb.Failback _,
+                    StreamVerb.Pause _,
+                    StreamVerb.Resume _,
+                    NetworkFault.OneWay _,
+                    NetworkFault.Isolate _,
+                    NetworkFault.PartitionRing _,
+                    NetworkFault.HoldPackets _,
+                    NetworkFault.DropConnections _,
+                    MachineFault _,
+                    ClientFault _,
+                    CommitFault _,
+                    ApplicationFault _,
+                    InstanceFault _,
+                    ObjectStoreOutage _,
+                    Remedy _,
+                    MarkVerb _ -> {}
         }
     }
 
