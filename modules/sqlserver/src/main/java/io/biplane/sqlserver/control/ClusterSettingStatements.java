@@ -79,11 +79,14 @@ final class ClusterSettingStatements {
                 statement.value().map(text -> SettingRules.checkedValue(setting, text));
         return Transactions.run(
                         context.kv(),
-                        transaction -> Transactions.tenants(transaction)
-                                .then(tenants -> write(
-                                        transaction, overrideKey(tenants, target, setting), value)))
-                .flatMap(done -> Transactions.published(context))
-                .then(done -> emit(context, String.valueOf(target), setting, value));
+                        transaction -> Transactions.tenants(transaction).map(tenants -> {
+                            write(transaction, overrideKey(tenants, target, setting), value);
+                            return target == TenantSpec.All.ALL
+                                    ? "all virtual clusters"
+                                    : Transactions.find(tenants, target).name();
+                        }))
+                .flatMap(name -> Transactions.published(context)
+                        .then(_ -> emit(context, name, setting, value)));
     }
 
     /** Tells a client that the value it has set changes nothing. */
