@@ -18,6 +18,7 @@ import io.biplane.testbed.result.Outcome;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -31,6 +32,9 @@ import java.util.stream.Stream;
 final class StreamVerbs {
     private final World world;
     private final Waiting waiting;
+
+    /** In a session, the planned failovers and failbacks that are not over. */
+    private final List<Step> planned = new ArrayList<>();
 
     StreamVerbs(World world, Waiting waiting) {
         this.world = world;
@@ -60,7 +64,16 @@ final class StreamVerbs {
 
         private final long firedAtNanos = world.simulation().nowNanos();
 
+        /** The source whose service this step has stopped, until the standby has its clients. */
+        private Optional<String> stopped = Optional.empty();
+
+        /** What a message calls the step. */
+        private final String name;
+
+        private boolean isAbandoned;
+
         Step(StreamVerb verb, Firing firing) {
+            this.name = verb instanceof StreamVerb.Failback ? "failback" : "planned failover";
             this.dnsTtlNanos = verb instanceof StreamVerb.Failover failover
                     ? failover.dnsTtlNanos()
                     : Optional.empty();
@@ -83,6 +96,9 @@ final class StreamVerbs {
         }
 
         void failOver(StreamVerb.Failover verb) {
+            if (verb.isPlanned() && world.streams().isOfSession()) {
+                planned.add(this);
+            }
             endAfter(awaitLeg()
                     .flatMap(leg -> verb.isPlanned()
                             ? switchOver(leg)
@@ -95,7 +111,8 @@ final class StreamVerbs {
          * take hours.
          */
         private Promise<Unit> switchOver(Leg leg) {
-            return await(
+            return awaitProgress(
+                            leg,
                             "the initial scan did not end",
                             () -> !leg.replicatedTime().isZero())
                     .then(_ -> {
@@ -105,7 +122,46 @@ final class StreamVerbs {
                     .andThen(() -> await(
                             "operations of the clients were still in flight",
                             () -> held.stream().allMatch(world.loads()::isAtRest)))
+                    .andThen(() -> world.streams().stopsBeforeSwitch(leg.from())
+                            ? stop(leg.from()).then(_ -> stopped = Optional.of(leg.from()))
+                            : Promise.done())
                     .andThen(() -> complete(leg, Optional.of(afterLastWrite(leg)), true));
+        }
+
+        private Promise<Unit> stop(String virtualCluster) {
+            return run(virtualCluster, sql.alter(virtualCluster, "STOP SERVICE"))
+                    .andThen(() -> poll(virtualCluster, "service_mode", "none"))
+                    .unit();
+        }
+
+        /** In a session, the step is abandoned if the stream ends before the condition holds. */
+        private Promise<Unit> awaitProgress(Leg leg, String otherwise, BooleanSupplier condition) {
+            return await(
+                            otherwise,
+                            () -> condition.getAsBoolean()
+                                    || planned.contains(this) && leg.hasEnded())
+                    .then(_ -> {
+                        if (!condition.getAsBoolean()) {
+                            if (!leg.isComplete()) {
+                                resumeSource();
+                            }
+                            abandon(leg, "its stream has ended");
+                        }
+                    })
+                    .flatMap(this::unlessAbandoned);
+        }
+
+        private void abandon(Leg leg, String why) {
+            String sentence = "the " + name + " was abandoned, because " + why;
+            isAbandoned = true;
+            leg.onAbandoned(sentence);
+            firing.progress().note(sentence);
+            end();
+        }
+
+        /** An abandoned step does nothing more. */
+        private <T> Promise<T> unlessAbandoned(T value) {
+            return isAbandoned ? Promise.pending() : Promise.ready(value);
         }
 
         /** No hybrid clock is ahead of the fastest physical one. */
@@ -123,8 +179,18 @@ final class StreamVerbs {
             String to = leg.to();
             boolean wasRequested = leg.hasFailoverTime();
             return run(to, sql.complete(to, time), () -> !wasRequested && leg.hasFailoverTime())
-                    .then(_ -> leg.onClientsFollow(isPlanned))
+                    .then(_ -> {
+                        leg.onClientsFollow(isPlanned);
+                        planned.stream()
+                                .filter(other -> other != this && other.stream.equals(stream))
+                                .toList()
+                                .forEach(other -> other.abandon(leg, "a failover took over"));
+                    })
+                    .andThen(() -> planned.contains(this)
+                            ? awaitProgress(leg, "the failover did not complete", leg::isComplete)
+                            : Promise.done())
                     .andThen(() -> poll(to, "data_state", "ready"))
+                    .then(_ -> stopped = Optional.empty())
                     .andThen(() -> run(to, sql.alter(to, "START SERVICE SHARED")))
                     .andThen(() ->
                             await("no node served " + to, () -> world.streams().takesClients(to)))
@@ -151,10 +217,10 @@ final class StreamVerbs {
                 return;
             }
             String old = last.get().from();
-            endAfter(run(old, sql.alter(old, "STOP SERVICE"))
-                    .andThen(() -> poll(old, "service_mode", "none"))
-                    .andThen(() -> replicateBack(last.get()))
-                    .flatMap(this::switchOver));
+            if (world.streams().isOfSession()) {
+                planned.add(this);
+            }
+            endAfter(stop(old).andThen(() -> replicateBack(last.get())).flatMap(this::switchOver));
         }
 
         /** The stream has caught up once it has replicated what its source had when it began. */
@@ -165,7 +231,8 @@ final class StreamVerbs {
                             sql.startReplication(last.from(), last.to()),
                             () -> !leg().equals(Optional.of(last)))
                     .andThen(this::awaitLeg)
-                    .flatMap(back -> await(
+                    .flatMap(back -> awaitProgress(
+                                    back,
                                     "the old primary did not catch up",
                                     () -> back.replicatedTime().isAfter(begun))
                             .map(_ -> back));
@@ -173,7 +240,8 @@ final class StreamVerbs {
 
         private Promise<Unit> await(String otherwise, BooleanSupplier condition) {
             firing.progress().awaits(StepOutcome.Ending.CUT_OFF, otherwise);
-            return waiting.until(condition);
+            return waiting.until(() -> isAbandoned || condition.getAsBoolean())
+                    .flatMap(this::unlessAbandoned);
         }
 
         /** Repeats SHOW VIRTUAL CLUSTER until a column has a value. */
@@ -212,6 +280,7 @@ final class StreamVerbs {
                             world.clusters().of(virtualCluster),
                             statement,
                             error -> AdminVerbs.isWanted(error, firing))
+                    .flatMap(this::unlessAbandoned)
                     .flatMap(result -> result.isSuccess() || hasTakenEffect.getAsBoolean()
                             ? Promise.ready(result)
                             : Promise.failed(result.error().orElseThrow()));
@@ -222,11 +291,26 @@ final class StreamVerbs {
             work.map(_ -> Optional.<SqlError>empty())
                     .recover(SqlError.class, error -> Promise.ready(Optional.of(error)))
                     .then(error -> {
-                        held.forEach(load -> load.hold(false));
                         AdminVerbs.judge(error, firing);
-                        firing.progress().complete();
+                        resumeSource();
+                        end();
                     })
                     .detach();
+        }
+
+        /** After a planned failover that did not take place. */
+        private void resumeSource() {
+            stopped.ifPresent(source -> operator.send(
+                            world.clusters().of(source),
+                            sql.alter(source, "START SERVICE SHARED"),
+                            _ -> false)
+                    .detach());
+        }
+
+        private void end() {
+            planned.remove(this);
+            held.forEach(load -> load.hold(false));
+            firing.progress().complete();
         }
     }
 }

@@ -52,6 +52,7 @@ public final class Rehearsal {
     private final Set<String> markedDown = new TreeSet<>();
 
     private long zeroNanos;
+    private boolean isOfSession;
 
     /**
      * What the streams came to.
@@ -153,6 +154,23 @@ public final class Rehearsal {
                 .anyMatch(node -> node.isReady()
                         && node.served().contains(name)
                         && !markedDown.contains(node.name() + " " + name));
+    }
+
+    /**
+     * Prepares the steps for a session. It has clients that no step can hold, and no horizon that
+     * would cut off a step which cannot finish.
+     */
+    public void serveSession() {
+        isOfSession = true;
+    }
+
+    public boolean isOfSession() {
+        return isOfSession;
+    }
+
+    /** Whether a planned failover first stops the service of this source. */
+    public boolean stopsBeforeSwitch(String source) {
+        return isOfSession && !clusters.addressOf(source).equals("system");
     }
 
     public StreamWatch watch() {

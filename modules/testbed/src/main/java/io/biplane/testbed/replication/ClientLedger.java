@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -28,6 +31,11 @@ public final class ClientLedger implements OperationListener {
     private final Map<String, Commit> commits = new TreeMap<>();
 
     private final List<Ended> ended = new ArrayList<>();
+
+    /** The names of the loads' clients. */
+    private final Set<String> clients = new TreeSet<>();
+
+    private final List<Ended> others = new ArrayList<>();
 
     private record Commit(String gateway, Timestamp at) {}
 
@@ -65,8 +73,34 @@ public final class ClientLedger implements OperationListener {
         });
     }
 
+    /**
+     * Also keeps the commits of sessions that belong to no load, such as those of a real client.
+     *
+     * @param sinceZeroNanos the time now
+     */
+    public void keepOtherCommits(Simulation simulation, LongSupplier sinceZeroNanos) {
+        simulation.trace().onMeasurement((host, measurement) -> {
+            if (measurement instanceof WritesCommitted commit
+                    && !clients.contains(commit.client())) {
+                long now = sinceZeroNanos.getAsLong();
+                others.add(new Ended(
+                        "", commit.client(), now, now, now, host, "", Optional.of(commit.at()), 0));
+            }
+        });
+    }
+
+    /** How many of those it has kept. */
+    public int otherCommitCount() {
+        return others.size();
+    }
+
+    List<Ended> otherCommits() {
+        return List.copyOf(others);
+    }
+
     @Override
     public void begins(ClientConfig client, Pending pending) {
+        clients.add(client.name());
         if (pending.firstSentAtNanos() >= 0) {
             commits.remove(client.name());
         }

@@ -57,6 +57,8 @@ public final class Leg {
     /** Empty until a step has sent the clients to the standby. */
     private Optional<Switch> clientSwitch = Optional.empty();
 
+    private Optional<String> abandonment = Optional.empty();
+
     /** @param decidedAtNanos when the step fired */
     record Switch(List<String> loads, long decidedAtNanos, long atNanos) {}
 
@@ -132,6 +134,21 @@ public final class Leg {
     public void onClientsSwitched(List<String> loads, long decidedAtNanos, long nowNanos) {
         clientSwitch =
                 clientSwitch.or(() -> Optional.of(new Switch(loads, decidedAtNanos, nowNanos)));
+    }
+
+    /** Whether a step has sent the clients to the standby. */
+    public boolean hasSwitchedClients() {
+        return clientSwitch.isPresent();
+    }
+
+    /** Notes that a planned failover or a failback on this job has ended unfinished. */
+    public void onAbandoned(String sentence) {
+        abandonment = Optional.of(sentence);
+    }
+
+    /** Which step was abandoned, and why. */
+    public Optional<String> abandonment() {
+        return abandonment;
     }
 
     Optional<Switch> clientSwitch() {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Checks and measures one stream at the end of a run. */
 public final class StreamAudit {
@@ -21,6 +22,10 @@ public final class StreamAudit {
     private final List<LegComparison> comparisons = new ArrayList<>();
     private final List<String> loads;
     private final List<Ended> operations;
+
+    /** The operations, and the commits of sessions outside the loads. */
+    private final List<Ended> confirmed;
+
     private final Zero zero;
 
     /**
@@ -38,6 +43,8 @@ public final class StreamAudit {
         this.legs = watch.legs(stream);
         this.loads = List.copyOf(loads);
         this.operations = ledger.of(loads);
+        this.confirmed = Stream.concat(operations.stream(), ledger.otherCommits().stream())
+                .toList();
         this.zero = zero;
         for (Leg leg : legs) {
             long untilNanos = legs.stream()
@@ -229,10 +236,10 @@ public final class StreamAudit {
             long requestedAtNanos,
             long atNanos) {
         List<StreamCourse.LostWrite> lost =
-                comparison.lostWrites(operations).stream().map(Ended::asLost).toList();
+                comparison.lostWrites(confirmed).stream().map(Ended::asLost).toList();
         return new StreamCourse.Completion(
                 atNanos,
-                comparison.writes(operations).size(),
+                comparison.writes(confirmed).size(),
                 lost,
                 leg.isPlanned() && lost.isEmpty()
                         ? 0
