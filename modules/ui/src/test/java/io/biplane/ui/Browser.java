@@ -30,8 +30,7 @@ import java.util.regex.Pattern;
 
 /** One headless Chromium for all tests. Elements are named by CSS selectors. */
 final class Browser {
-    private static final long PATIENCE_NANOS =
-            TimeUnit.SECONDS.toNanos(Long.getLong("ui.patience", 90));
+    static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(Long.getLong("ui.patience", 90));
 
     private static Browser shared;
 

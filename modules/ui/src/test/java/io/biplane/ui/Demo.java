@@ -21,7 +21,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -103,7 +102,7 @@ final class Demo implements AutoCloseable {
     }
 
     private void await(String expected) throws InterruptedException {
-        long endNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(3);
+        long endNanos = System.nanoTime() + 2 * Browser.PATIENCE_NANOS;
         Matcher matcher = Pattern.compile(expected).matcher("");
         while (!matcher.reset(printed.toString(UTF_8)).find(seen)) {
             if (!command.isAlive() || System.nanoTime() > endNanos) {

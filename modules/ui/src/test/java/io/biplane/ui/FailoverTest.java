@@ -52,6 +52,7 @@ class FailoverTest extends BrowserTest {
             assertThat(browser.texts("[data-cluster=primary] .strip"))
                     .allMatch(text -> text.contains("all failing"));
             browser.awaitText("#events", "The failover of virtual cluster standby.demoapp began.");
+            browser.awaitText("#target :checked", "standby.demoapp>");
             assertOnOneScreen("failed-over");
 
             // A rewind checks that its replay equals the session, which pages have looked at.
@@ -63,7 +64,8 @@ class FailoverTest extends BrowserTest {
             assertThat(press("failback")).contains("primary> ALTER VIRTUAL CLUSTER", "START REPL");
             runUntil(".pair[data-stage=FAILED_BACK]:not([data-switching])");
             demo.type("\\time run 8s", "x1");
-            browser.awaitText(".outcome", "0 confirmed writes lost");
+            assertThat(browser.awaitText(".outcome", ": 0 confirmed writes lost"))
+                    .containsPattern("Failover at .*\\d{3,} confirmed writes lost");
             browser.awaitChart("throughput", "primary.demoapp: last (9\\d|10\\d),");
             press("start");
             runUntil(".pair[data-stage=REPLICATING]");

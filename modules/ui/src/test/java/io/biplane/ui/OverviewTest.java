@@ -8,6 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -90,6 +91,57 @@ class OverviewTest extends BrowserTest {
             demo.type("\\time run 1s", "paused");
             browser.find(".link.plain[data-link='n2 n3']");
             assertThat(browser.texts("#active-faults")).isEmpty();
+        }
+    }
+
+    @Test
+    void when_regionsFail_then_chartsFaultsAndNodesShowIt() throws Exception {
+        try (Demo demo = new Demo(home, "demo", "--global", "--with-load")) {
+            demo.type("\\time pause", "paused");
+            demo.type("\\time run 4s", "paused");
+            browser.open(demo.loginUrl());
+            browser.click("[data-region=us-east1]");
+            browser.awaitText("#menu[open]", "Region us-east1");
+            List<String> faults = browser.texts("#menu[open] code");
+            assertThat(faults).hasSize(6);
+            browser.assertFits("regions-menu");
+            choose("\\fault power_off region(us-east1)");
+            demo.type("\\time run 12s", "paused");
+
+            browser.awaitText("#lanes", "power_off region us-east1 (n1,n4,n7)");
+            assertThat(browser.texts(".region:has([data-region=us-east1]) .tile.bad b"))
+                    .containsExactly("n1", "n4", "n7");
+            browser.awaitChart("throughput", "europe-west1: last \\d+, lowest");
+            browser.awaitChart("errors", "us-east1: last \\d+");
+            browser.assertFits("regions-overview");
+            assertThat(browser.find("#latency .plot").getRect().getHeight()).isGreaterThan(90);
+            browser.click("#by-region button:last-child");
+            browser.awaitChart("throughput", "demoapp: last");
+            browser.click("#by-region button");
+
+            demo.type("\\fault kill region(us-west1)", "fault-2");
+            demo.type("\\time run 10s", "paused");
+            browser.awaitText(".balancer", "no ready node");
+            browser.find("[data-plane=demoapp] [data-probe='log in'][data-works=false]");
+            assertThat(browser.texts(".tile.warn"))
+                    .hasSize(3)
+                    .allMatch(tile -> tile.contains("not live") && tile.contains("running"));
+            browser.assertFits("regions-not-live");
+            browser.click("[data-region=us-east1]");
+            browser.awaitText("#menu[open]", "restart [n1, n4, n7]");
+            browser.press(Keys.ESCAPE);
+
+            browser.open(demo.url("/?cluster=system&page=network"));
+            browser.find(".matrix .of-region");
+            browser.assertFits("regions-network");
+            browser.open(demo.url("/?cluster=system&page=ranges"));
+            browser.find("[data-place=europe-west1] .replica");
+            browser.assertFits("regions-ranges");
+            // Time is paused, so these are only read.
+            demo.type("\\fault restart all_nodes", "fault-");
+            for (String fault : faults.reversed().subList(0, 4)) {
+                demo.type(fault, "fault-\\d+ \\(");
+            }
         }
     }
 

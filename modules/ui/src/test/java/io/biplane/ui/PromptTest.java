@@ -36,9 +36,10 @@ class PromptTest extends BrowserTest {
         browser.open(demo.loginUrl());
         type("selec 1", "syntax error");
         type("\\nonsense", "there is no command");
-        type("SELECT 6 * 7", "42");
+        type("SELECT 1; SELECT 6 * 7", "42");
+        type("\\vc use nosuch", "there is no virtual cluster nosuch");
 
-        assertThat(browser.texts("#answers .error")).hasSize(2);
+        assertThat(browser.texts("#answers .error")).hasSize(3);
         assertThat(browser.texts("#prompt")).hasSize(1);
         browser.press(Keys.ESCAPE);
         browser.find("#answers[hidden]");
@@ -57,9 +58,15 @@ class PromptTest extends BrowserTest {
         type("SELECT 1", "ERROR");
         assertThat(browser.texts("#target :checked")).containsExactly("shop>");
 
-        demo.type("\\vc in system DROP VIRTUAL CLUSTER shop", "DROP VIRTUAL");
+        demo.type("\\vc in system ALTER VIRTUAL CLUSTER shop RENAME TO store", "ALTER VIRTUAL");
+        browser.awaitText("#target :checked", "store>");
+        demo.type("\\vc in system DROP VIRTUAL CLUSTER store", "DROP VIRTUAL");
+        browser.await(
+                "the drop",
+                () -> browser.texts("#picker option"),
+                names -> !names.contains("store"));
         browser.awaitText("#refusal", "No virtual cluster named shop");
-        assertThat(browser.texts("#target :checked")).containsExactly("shop>");
+        assertThat(browser.texts("#target :checked")).containsExactly("store>");
 
         browser.find("#picker").sendKeys("system");
         browser.awaitText("#target :checked", "system>");

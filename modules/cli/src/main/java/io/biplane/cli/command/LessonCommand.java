@@ -55,7 +55,8 @@ final class LessonCommand implements Callable<Integer> {
             names = "--headless",
             description =
                     "Play the lesson at full speed and print its text and values. Exits with 1"
-                            + " if a step fails, a value is not as the lesson expects, or the exercise's answer misses its goals.")
+                            + " if a step fails, a value is not as the lesson expects, the"
+                            + " exercise's answer misses its goals, or a wrong answer reaches them.")
     private boolean isHeadless;
 
     @Option(names = "--source", description = "Print the file of a bundled lesson, to copy it.")

@@ -15,8 +15,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A lesson is checked, played and replayed. {@code LessonsTest} in modules/ui plays all bundled
- * ones.
+ * A lesson is checked, played and replayed. {@code LessonsTest} in modules/gateway plays all
+ * bundled ones.
  */
 class LessonTest {
     private static final String OWN = """
@@ -53,30 +53,12 @@ class LessonTest {
         return session.out();
     }
 
-    private static List<String> answers(String out) {
-        return out.lines()
-                .filter(line -> line.startsWith("The answer: "))
-                .map(line -> line.substring("The answer: ".length()))
-                .toList();
-    }
-
     /** The first value with that label; a duration in milliseconds. */
     private static double value(String out, String label) {
         Matcher value = Pattern.compile("\\* " + Pattern.quote(label) + ": ([\\d.]+)(s?)")
                 .matcher(out);
         assertThat(value.find()).as("%s in %s", label, out).isTrue();
         return Double.parseDouble(value.group(1)) * (value.group(2).isEmpty() ? 1 : 1000);
-    }
-
-    @Test
-    void data_users_and_settings_are_separate() {
-        assertThat(answers(play("two-planes")))
-                .containsExactly(
-                        "An error",
-                        "An error, because there is no such table",
-                        "Yes",
-                        "Still auto",
-                        "on, because the operator wins");
     }
 
     private String own(String text) throws IOException {
@@ -116,7 +98,10 @@ class LessonTest {
                 """);
         assertThat(play(own(text)))
                 .containsSubsequence(
-                        "[missed] Down: 1 (goal: 0)", "Start n3", "[reached] Down: 0", "Recap");
+                        "[missed] Down: 1 [n3] (goal: 0)",
+                        "Start n3",
+                        "[reached] Down: 0",
+                        "Recap");
 
         Session session = new Session();
         assertThat(session.run("lesson", "--headless", own(text.replace("expect: 0", "expect: 1"))))
@@ -182,7 +167,8 @@ class LessonTest {
 
         assertThat(live.err()).contains("Console: http://127.0.0.1:");
         assertThat(live.out())
-                .containsSubsequence("Your guess: Two", "Exercise", "rewound to 0.000s");
+                .containsSubsequence(
+                        "Your guess: Two", "Exercise", "rewound to 0.000s; time is paused");
         assertThat(replay.out())
                 .doesNotContain("Exercise")
                 .contains("guess a number from 1 to 2", "Your guess: Three", "The answer: Two");

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -31,6 +32,7 @@ public final class Console {
     private final Statement statement;
     private final TimeCommand time;
     private long lineCount;
+    private Function<String, Optional<String>> refusal = _ -> Optional.empty();
 
     /**
      * The console of a session.
@@ -48,12 +50,29 @@ public final class Console {
         add(new LoadCommand(watch, statement, new RunningLoads(watch, this::news)));
         add(new StreamCommand(watch));
         add(new DemoCommands(run, steps, statement, new NodeOperations(simulation, this::news)));
+        run.streams().serveSession();
+        watch.failovers().onMove(move -> {
+            if (run.clusters().areSame(statement.fullName(), move.from())) {
+                statement.use(run.clusters().of(move.to()), run.clusters().addressOf(move.to()));
+                news("statements typed at the terminal go to " + move.to());
+            }
+        });
         simulation.inbox().onInput(CHANNEL, line -> perform((String) line));
     }
 
     /** Adds a command, such as that of a lesson. */
     public void add(ConsoleCommand command) {
         commands.put(command.name(), command);
+    }
+
+    /** Answers a typed line with an error instead, if the function returns one. */
+    public void refuse(Function<String, Optional<String>> why) {
+        refusal = why;
+    }
+
+    /** Whether a {@code \time run} is not over. */
+    public boolean isSkippingAhead() {
+        return time.isSkippingAhead();
     }
 
     /** Has somebody take what the console says; he must return at once. */
@@ -89,11 +108,9 @@ public final class Console {
 
     private void perform(String line) {
         long number = ++lineCount;
-        perform(
-                line,
-                (text, isError) -> simulation
-                        .egress()
-                        .send(CHANNEL, new ConsoleOutput(number, text, true, isError)));
+        Answer answer = (text, isError) ->
+                simulation.egress().send(CHANNEL, new ConsoleOutput(number, text, true, isError));
+        refusal.apply(line).ifPresentOrElse(answer::error, () -> perform(line, answer));
     }
 
     /** Carries out a line that follows from recorded input, and is not recorded itself. */

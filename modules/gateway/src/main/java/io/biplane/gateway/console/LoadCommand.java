@@ -79,6 +79,8 @@ final class LoadCommand implements ConsoleCommand {
                 .isPresent()) {
             answer.error("cannot create the table " + TABLE + " in " + full + ": "
                     + created.error().get().message());
+        } else if (created.isSuccess() && loads.in(full).stream().anyMatch(loads::isJoined)) {
+            answer.last("the load in " + full + " has its table " + TABLE + " again");
         } else if (loads.in(full).stream().anyMatch(loads::isJoined)) {
             answer.error("a load already runs in " + full + "; \\load stop " + full + " ends it");
         } else {

@@ -6,10 +6,14 @@ import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.runner.LiveRun;
 import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.sqlserver.record.TenantRecord;
+import io.biplane.testbed.client.ClientConfig;
 import io.biplane.testbed.client.Load;
 import io.biplane.testbed.client.LoadConfig;
+import io.biplane.testbed.client.OperationListener;
+import io.biplane.testbed.client.Pending;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
+import io.biplane.testbed.measure.Samples;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -20,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * The loads of a session that still send operations. Their clients connect by name, so a load ends
@@ -29,6 +34,9 @@ import java.util.function.Consumer;
 @NullMarked
 final class RunningLoads {
     private static final long CHECK_NANOS = 1_000_000_000L;
+
+    /** The SQLSTATEs of a missing table and a missing database. */
+    private static final Pattern MISSING = Pattern.compile("42P01|3D000");
 
     private final LiveRun run;
     private final Consumer<String> news;
@@ -47,12 +55,35 @@ final class RunningLoads {
     RunningLoads(SessionWatch watch, Consumer<String> news) {
         this.run = watch.run();
         this.news = news;
+        run.onOperation(new Failures());
         run.simulation().trace().onStateChange(event -> {
             if (event instanceof TraceEvent.StateChanged changed
                     && changed.change() instanceof SqlServerChange change) {
                 onChange(event.host(), change);
             }
         });
+    }
+
+    /** Reports once that a load's table or database is missing, since no retry helps. */
+    private final class Failures implements OperationListener {
+        private final Set<String> failing = new TreeSet<>();
+
+        @Override
+        public void ended(
+                ClientConfig client,
+                Pending pending,
+                long atNanos,
+                Samples.Outcome outcome,
+                Entry entry) {
+            String load = client.load().name();
+            String where = SimClusters.beside(client.balancer(), client.address());
+            if (MISSING.matcher(entry.error()).lookingAt() && failing.add(load + " " + where)) {
+                news.accept("the load in " + where + " fails: " + entry.error()
+                        + (joinedAtNanos.containsKey(load)
+                                ? "; \\load start " + where + " creates its table again"
+                                : ""));
+            }
+        }
     }
 
     void join(LoadConfig config) {

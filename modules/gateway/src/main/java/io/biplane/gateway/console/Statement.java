@@ -1,11 +1,17 @@
 package io.biplane.gateway.console;
 
+import io.biplane.base.id.TenantId;
 import io.biplane.gateway.console.ConsoleCommand.Answer;
+import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.runner.admin.ResultTable;
+import io.biplane.sql.parse.SqlScript;
 import io.biplane.sql.session.StatementResult;
+import io.biplane.sqlserver.change.SqlServerChange;
 import io.biplane.testbed.client.Statements;
+import io.biplane.testbed.cluster.NodeSession;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
+import io.biplane.testbed.cluster.SimNode;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,9 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Runs single SQL statements as root, in the order they were typed, each in a session made for it.
- */
+/** Runs lines of SQL as root, in the order they were typed, each in a session made for it. */
 final class Statement {
     /** So long a statement waits for one before it, which may hang. Our choice. */
     private static final long PATIENCE_NANOS = 1_000_000_000L;
@@ -30,10 +34,21 @@ final class Statement {
 
     private String virtualCluster;
 
+    /** Of the virtual cluster that last had that name, to find it after a rename. */
+    private Optional<TenantId> tenant = Optional.empty();
+
     Statement(SimClusters clusters, String virtualCluster) {
         this.clusters = clusters;
         this.cluster = clusters.all().get(0);
         this.virtualCluster = virtualCluster;
+        cluster.simulation().trace().onStateChange(event -> {
+            if (event instanceof TraceEvent.StateChanged changed
+                    && changed.change() instanceof SqlServerChange.TenantStarted started
+                    && cluster.has(event.host())
+                    && started.name().equals(this.virtualCluster)) {
+                tenant = Optional.of(started.tenant());
+            }
+        });
     }
 
     /** The cluster of that name, or the current one for null; empty after an error was answered. */
@@ -51,19 +66,31 @@ final class Statement {
         return found;
     }
 
-    /** Where statements go, within the current cluster. */
+    /** Where statements go, within the current cluster. It follows a rename that frees the name. */
     String virtualCluster() {
+        if (cluster.storedTables().tenantOf(virtualCluster).isEmpty()) {
+            cluster.storedTables()
+                    .tenants()
+                    .filter(row -> tenant.equals(Optional.of(row.id())))
+                    .forEach(row -> virtualCluster = row.name());
+        }
         return virtualCluster;
+    }
+
+    /** The same with its cluster. */
+    String fullName() {
+        return cluster.fullName(virtualCluster());
     }
 
     /** Has later statements carried out elsewhere. */
     void use(SimCluster in, String other) {
         cluster = in;
         virtualCluster = other;
+        tenant = in.storedTables().tenantOf(other);
     }
 
     void perform(String sql, Answer answer) {
-        perform(cluster, virtualCluster, sql, answer);
+        perform(cluster, virtualCluster(), sql, answer);
     }
 
     void perform(SimCluster in, String where, String sql, Answer answer) {
@@ -76,12 +103,13 @@ final class Statement {
         }
     }
 
-    /** A statement that was typed. */
+    /** A line that was typed. */
     private final class Turn {
         private final SimCluster in;
         private final String where;
         private final String sql;
         private final Answer answer;
+        private final List<StatementResult> results = new ArrayList<>();
 
         Turn(SimCluster in, String where, String sql, Answer answer) {
             this.in = in;
@@ -91,21 +119,52 @@ final class Statement {
         }
 
         void begin() {
-            if (in.runSql(where, sql, this::answered).isEmpty()) {
+            List<String> texts =
+                    SqlScript.split(sql).stream().map(SqlScript.Piece::text).toList();
+            Optional<SimNode> node = in.nodeServing(where);
+            if (node.isEmpty()) {
                 answer.error("no node is up");
                 pass();
+            } else {
+                run(node.get().openSession(where), texts.isEmpty() ? List.of(sql) : texts);
             }
         }
 
-        private void answered(StatementResult result) {
-            if (Statements.isForgotten(result)) {
-                answer.error(
-                        result.commandTag() + " does nothing here: each line has a session and a"
-                                + " transaction of its own; use psql for more");
-            } else {
-                answer.say(ResultTable.of(result), result.error().isPresent());
+        /** Up to the first error. */
+        private void run(NodeSession session, List<String> texts) {
+            session.run(texts.get(results.size()), List.of(), result -> {
+                results.add(result);
+                if (result.isSuccess() && results.size() < texts.size()) {
+                    run(session, texts);
+                } else {
+                    session.close();
+                    report();
+                    pass();
+                }
+            });
+        }
+
+        private void report() {
+            List<String> parts =
+                    new ArrayList<>(results.stream().map(ResultTable::of).toList());
+            StatementResult last = results.getLast();
+            List<String> tags =
+                    results.stream().map(StatementResult::commandTag).toList();
+            int begun = tags.lastIndexOf("BEGIN");
+            boolean isForgotten =
+                    Statements.isForgotten(last) && (begun < 0 || begun == tags.size() - 1);
+            boolean isOpen = last.isSuccess()
+                    && begun > tags.lastIndexOf("COMMIT")
+                    && (begun > tags.lastIndexOf("ROLLBACK") || tags.contains("SAVEPOINT"));
+            if (isForgotten) {
+                parts.set(
+                        parts.size() - 1,
+                        last.commandTag() + " does nothing here: each line has a session"
+                                + " of its own; write the statements in one line, or use psql");
+            } else if (isOpen) {
+                parts.add("the transaction was rolled back, because the line has no COMMIT");
             }
-            pass();
+            answer.say(String.join("\n\n", parts), !last.isSuccess() || isForgotten || isOpen);
         }
 
         /** Another waits for it. */

@@ -134,6 +134,9 @@ public final class StreamCommand implements ConsoleCommand {
                 && run.clusters().areSame(pair.from(), systemBeside(pair.from()))) {
             return Optional.of("a stream cannot lead back to a system virtual cluster");
         }
+        if (!word.equals("failover") && failovers.isGone(pair.from())) {
+            return Optional.of(pair.from() + " was renamed or dropped");
+        }
         if (word.equals("switch") && isStalled) {
             return Optional.of("the stream is stalled, so only \\stream failover can end it");
         }
@@ -154,8 +157,12 @@ public final class StreamCommand implements ConsoleCommand {
         List<Sql> all = new ArrayList<>(before(word, pair));
         if (word.equals("failback")) {
             all.addAll(statements.reverse(pair.to(), pair.from()));
+            all.addAll(statements.stop(pair.to()));
             all.addAll(statements.failOver(pair.from(), true));
         } else if (!word.equals("start")) {
+            if (word.equals("switch")) {
+                all.addAll(statements.stop(failovers.leg(pair).orElseThrow().from()));
+            }
             all.addAll(statements.failOver(
                     failovers.leg(pair).orElseThrow().to(), word.equals("switch")));
         }

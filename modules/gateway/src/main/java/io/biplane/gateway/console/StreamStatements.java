@@ -75,6 +75,13 @@ public final class StreamStatements {
                 in(standby, sql.startReplication(standby, primary)));
     }
 
+    /** Keeps all clients from writing to a source during a planned failover. */
+    List<Sql> stop(String source) {
+        return run.streams().stopsBeforeSwitch(source)
+                ? List.of(in(source, sql.alter(source, "STOP SERVICE")))
+                : List.of();
+    }
+
     /** What the step {@code failover} sends, besides queries of the status. */
     List<Sql> failOver(String standby, boolean isPlanned) {
         return Stream.of(

@@ -89,6 +89,10 @@ final class TimeCommand implements ConsoleCommand {
         return List.of("\\time " + pace.command(), isPaused ? "\\time pause" : "\\time resume");
     }
 
+    boolean isSkippingAhead() {
+        return running.isPresent();
+    }
+
     private String now() {
         double seconds = (simulation.nowNanos() - run.zeroNanos()) / 1e9;
         return String.format(Locale.ROOT, "%.6fs, %s", seconds, isPaused ? "paused" : pace.words());

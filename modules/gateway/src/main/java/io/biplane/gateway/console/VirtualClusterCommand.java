@@ -1,7 +1,9 @@
 package io.biplane.gateway.console;
 
+import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.testbed.cluster.SimCluster;
 
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -57,12 +59,42 @@ final class VirtualClusterCommand implements ConsoleCommand {
 
     private void perform(String word, SimCluster cluster, String name, Answer answer) {
         if (word.equals("use")) {
-            statement.use(cluster, name);
-            answer.last("statements typed here go to " + cluster.fullName(name));
+            use(cluster, name, answer);
         } else {
             String change = word.equals("start") ? " START SERVICE SHARED" : " STOP SERVICE";
             statement.perform(
                     cluster, "system", "ALTER VIRTUAL CLUSTER \"" + name + "\"" + change, answer);
         }
+    }
+
+    /** A virtual cluster that was just created may not be stored yet, so SQL has the last word. */
+    private void use(SimCluster cluster, String name, Answer answer) {
+        Runnable use = () -> {
+            statement.use(cluster, name);
+            answer.last("statements typed here go to " + cluster.fullName(name));
+        };
+        List<String> known =
+                cluster.storedTables().tenants().map(TenantRecord::name).toList();
+        if (name.equals("system") || known.contains(name)) {
+            use.run();
+            return;
+        }
+        statement.perform(
+                cluster, "system", "SHOW VIRTUAL CLUSTER \"" + name + "\"", (text, isError) -> {
+                    if (!isError) {
+                        use.run();
+                    } else {
+                        answer.error(
+                                known.isEmpty()
+                                        ? text
+                                        : "there is no virtual cluster " + cluster.fullName(name)
+                                                + "; there are "
+                                                + String.join(
+                                                        ", ",
+                                                        known.stream()
+                                                                .map(cluster::fullName)
+                                                                .toList()));
+                    }
+                });
     }
 }

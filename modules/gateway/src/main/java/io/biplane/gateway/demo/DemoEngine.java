@@ -66,13 +66,14 @@ public final class DemoEngine implements LiveEngine {
 
     @Override
     public boolean playLesson(LessonFile lesson, DemoRequest request, Terminal terminal) {
-        try (HeadlessLesson player = new HeadlessLesson(plan(request, DemoScenario.of(lesson)))) {
-            return player.play(
-                    page -> {
-                        terminal.out().print(Visible.lines(page) + "\n");
-                        terminal.out().flush();
-                    },
-                    terminal.interrupted());
+        try (HeadlessLesson player = new HeadlessLesson(
+                plan(request, DemoScenario.of(lesson)),
+                page -> {
+                    terminal.out().print(Visible.lines(page) + "\n");
+                    terminal.out().flush();
+                },
+                terminal.interrupted())) {
+            return player.play();
         }
     }
 

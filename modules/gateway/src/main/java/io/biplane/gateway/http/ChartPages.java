@@ -3,6 +3,7 @@ package io.biplane.gateway.http;
 import io.biplane.base.id.TenantId;
 import io.biplane.gateway.http.ClusterStatus.VirtualCluster;
 import io.biplane.gateway.watch.Ability;
+import io.biplane.gateway.watch.Balancer;
 import io.biplane.gateway.watch.Failovers;
 import io.biplane.gateway.watch.FaultLog;
 import io.biplane.gateway.watch.Probes;
@@ -29,10 +30,14 @@ final class ChartPages {
 
     record Metrics(Plane plane, Charts charts) {}
 
-    /** @param name empty if it is the only one */
+    /**
+     * @param name empty if it is the only one
+     * @param balancer why its load balancer takes no connections
+     */
     record Cluster(
             String name,
             boolean virtualized,
+            Optional<String> balancer,
             List<SystemPages.Node> nodes,
             List<Plane> planes,
             SystemPages.Network network) {}
@@ -54,16 +59,19 @@ final class ChartPages {
     /**
      * @param p99 in milliseconds; empty for a second without operations
      * @param regions empty if no cluster spans several
+     * @param error what a load's client has just been told; only for operators
      */
     record Series(
             String name,
             List<Integer> ok,
             List<Integer> errors,
             List<Optional<Double>> p99,
-            List<RegionSeries> regions) {}
+            List<RegionSeries> regions,
+            Optional<String> error) {}
 
-    /** The latency of a virtual cluster's clients in one region. */
-    record RegionSeries(String name, List<Optional<Double>> p99) {}
+    /** The same of a virtual cluster's clients in one region. */
+    record RegionSeries(
+            String name, List<Integer> ok, List<Integer> errors, List<Optional<Double>> p99) {}
 
     /**
      * @param until empty while it lasts
@@ -108,6 +116,7 @@ final class ChartPages {
         return new Cluster(
                 status.name(),
                 status.isVirtualized(),
+                Balancer.obstacle(query.cluster(status)),
                 SystemPages.nodes(query, status),
                 status.virtualClusters().stream()
                         .map(one -> plane(query, status, one))
@@ -171,11 +180,19 @@ final class ChartPages {
                 points.stream().map(Traffic.Point::errors).toList(),
                 p99(points),
                 regions.stream()
-                        .map(region -> new RegionSeries(
+                        .map(region -> regionSeries(
                                 region,
-                                p99(traffic.points(
-                                        name, region, query.fromSecond(), query.toSecond()))))
-                        .toList());
+                                traffic.points(name, region, query.fromSecond(), query.toSecond())))
+                        .toList(),
+                traffic.recentError(name).filter(_ -> query.view().visitor().isOperator()));
+    }
+
+    private static RegionSeries regionSeries(String region, List<Traffic.Point> points) {
+        return new RegionSeries(
+                region,
+                points.stream().map(Traffic.Point::ok).toList(),
+                points.stream().map(Traffic.Point::errors).toList(),
+                p99(points));
     }
 
     private static List<Optional<Double>> p99(List<Traffic.Point> points) {

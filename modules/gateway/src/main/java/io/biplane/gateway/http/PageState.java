@@ -91,6 +91,11 @@ final class PageState {
         if (visitor.isOperator()) {
             state.put("step", moment.pace().step());
             state.put("default_target", own.fullName(own.defaultTarget()));
+            Map<String, Long> ids = new TreeMap<>();
+            visible()
+                    .forEach(status -> status.virtualClusters()
+                            .forEach(one -> ids.put(status.fullName(one.name()), one.id())));
+            state.put("ids", ids);
             Map<String, Object> extras = new TreeMap<>();
             backend.extras().forEach((name, value) -> extras.put(name, value.get()));
             state.put("extras", extras);

@@ -6,10 +6,13 @@ import io.biplane.gateway.lesson.LessonPage.Verdict;
 import io.biplane.scenario.lesson.Act;
 import io.biplane.scenario.lesson.Expected;
 import io.biplane.scenario.lesson.Lesson;
+import io.biplane.scenario.timeline.Condition;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -21,6 +24,9 @@ final class ExerciseRun {
     private final List<StepRun> steps;
     private final Runnable onProgress;
     private final Measurement whole;
+
+    /** The last period of each state that a goal is measured during. */
+    private final Map<Condition, Measurement> periods = new LinkedHashMap<>();
 
     private List<GoalState> goals;
     private Verdict verdict = Verdict.UNCHECKED;
@@ -48,8 +54,20 @@ final class ExerciseRun {
 
     void onStateChange(String kind) {
         whole.onStateChange(kind);
+        exercise.goals().forEach(goal -> goal.during().ifPresent(this::follow));
+        periods.values().forEach(period -> period.onStateChange(kind));
         if (running != null) {
             running.onStateChange(kind);
+        }
+    }
+
+    private void follow(Condition state) {
+        Optional<Measurement> open =
+                Optional.ofNullable(periods.get(state)).filter(period -> !period.isOver());
+        if (!session.watch().run().holds(state)) {
+            open.ifPresent(Measurement::end);
+        } else if (open.isEmpty()) {
+            periods.put(state, new Measurement(session.watch()));
         }
     }
 
@@ -66,7 +84,7 @@ final class ExerciseRun {
         run(exercise.check(), check -> {
             List<StepRun> runs = Stream.concat(steps.stream(), Stream.of(check)).toList();
             goals = exercise.goals().stream()
-                    .map(goal -> state(goal, Optional.of(read(goal.reveal(), runs))))
+                    .map(goal -> state(goal, Optional.of(read(goal, runs))))
                     .toList();
             boolean isSolved = stop.isEmpty()
                     && goals.stream().allMatch(goal -> goal.reached().orElseThrow());
@@ -89,6 +107,14 @@ final class ExerciseRun {
         });
     }
 
+    /** Carries out acts as if a student had typed them. */
+    void attempt(List<Act> acts, Answer answer) {
+        run(acts, run -> {
+            onProgress.run();
+            answer.say(PageText.ofActs(run.states(), stop), stop.isPresent());
+        });
+    }
+
     private void run(List<Act> acts, Consumer<StepRun> then) {
         Runnable restorePace = session.runAt(exercise.speed());
         stop = Optional.empty();
@@ -106,11 +132,18 @@ final class ExerciseRun {
         run.begin();
     }
 
-    private Reading read(Lesson.Reveal reveal, List<StepRun> runs) {
+    private Reading read(Lesson.Goal goal, List<StepRun> runs) {
+        Lesson.Reveal reveal = goal.reveal();
+        if (goal.during().isPresent()) {
+            return goal.during()
+                    .map(periods::get)
+                    .map(period -> Reading.of(reveal.value(), session.watch(), period, runs))
+                    .orElse(Reading.NO_DATA);
+        }
         Measurement window = reveal.step() == Lesson.Reveal.WHOLE_EXERCISE
                 ? whole
                 : runs.get(reveal.step()).measurement();
-        return Reading.of(reveal.value(), session.watch().run(), window, runs);
+        return Reading.of(reveal.value(), session.watch(), window, runs);
     }
 
     private static GoalState state(Lesson.Goal goal, Optional<Reading> reading) {
@@ -118,7 +151,11 @@ final class ExerciseRun {
         Optional<Boolean> reached = reading.map(one -> one.fits(expected));
         return new GoalState(
                 goal.reveal().label(),
-                expected.text().replaceFirst("^= ", "").replaceFirst("^>= ", "at least "),
+                reading.map(one -> one.describe(expected))
+                        .orElse(expected.text())
+                        .replaceFirst("^= ", "")
+                        .replaceFirst("^>= ", "at least ")
+                        .replaceFirst("^<= ", "at most "),
                 reading.map(Reading::text),
                 reached,
                 reached.orElse(true) ? "" : goal.otherwise());

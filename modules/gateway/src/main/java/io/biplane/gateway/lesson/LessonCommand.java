@@ -8,7 +8,7 @@ import io.biplane.gateway.lesson.LessonPage.Phase;
 import io.biplane.gateway.lesson.LessonPage.Revealed;
 import io.biplane.gateway.watch.SessionWatch;
 import io.biplane.kernel.trace.TraceEvent;
-import io.biplane.scenario.lesson.Expected;
+import io.biplane.scenario.lesson.Act;
 import io.biplane.scenario.lesson.Lesson;
 import io.biplane.scenario.timeline.Amounts;
 
@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,6 +47,10 @@ public final class LessonCommand implements ConsoleCommand {
      * real time late, which is 200 ms at a step's highest speed.
      */
     private static final long GAP_NANOS = 250_000_000L;
+
+    /** A failover or failback, as a student or a step types it. */
+    private static final Pattern SWITCH =
+            Pattern.compile("\\\\(stream\\s|fault\\s+\\{?\\s*fail(over|back)\\b)");
 
     private final Lesson lesson;
     private final SessionWatch watch;
@@ -84,6 +89,41 @@ public final class LessonCommand implements ConsoleCommand {
         session.time("pause");
         session.time("run " + Amounts.duration(OPENING_NANOS));
         this.page = stepPage();
+        console.refuse(this::refusal);
+        new IdlePause(watch.run().simulation(), console, this::isRunning).start();
+    }
+
+    public Lesson lesson() {
+        return lesson;
+    }
+
+    /** Whether the steps are not over, so that the lesson decides when time runs. */
+    public boolean controlsTime() {
+        return exercise == null;
+    }
+
+    /** Carries out acts in the exercise, as if a student had typed them. */
+    public void attempt(List<Act> acts, Answer answer) {
+        Objects.requireNonNull(exercise).attempt(acts, answer);
+    }
+
+    private boolean isRunning() {
+        return phase == Phase.RUNNING || exercise != null && exercise.isRunning();
+    }
+
+    /** A student's own failover would leave nothing for the lesson's to measure. */
+    private Optional<String> refusal(String line) {
+        return lesson.steps().stream()
+                .skip(finished.size() + (phase == Phase.RESULT ? 1 : 0))
+                .filter(step -> SWITCH.matcher(line.strip()).lookingAt()
+                        && step.acts().stream()
+                                .anyMatch(act -> SWITCH.matcher(act.describe()).lookingAt()))
+                .findFirst()
+                .map(step -> (phase == Phase.RUNNING
+                                ? "a step is running"
+                                : "time is paused between steps")
+                        + ", and the lesson does this in its step '" + step.title()
+                        + "'; go on with the lesson's own button, or type " + NEXT);
     }
 
     /** Any thread. */
@@ -103,7 +143,7 @@ public final class LessonCommand implements ConsoleCommand {
             answer.last(PageText.of(page));
         } else if (!next.matches() && !rest.equals("back") && !OF_EXERCISE.contains(rest)) {
             answer.error(HELP);
-        } else if (phase == Phase.RUNNING || exercise != null && exercise.isRunning()) {
+        } else if (isRunning()) {
             answer.error((exercise == null ? "step " + (shown + 1) : "the check or the answer")
                     + " is still running; if time is paused, type \\time resume");
         } else if (next.matches()) {
@@ -220,7 +260,7 @@ public final class LessonCommand implements ConsoleCommand {
         readyAtNanos = watch.nowNanos() + GAP_NANOS;
         readings = step().reveals().stream()
                 .map(reveal -> Reading.of(
-                        reveal.value(), watch.run(), runs.get(reveal.step()).measurement(), runs))
+                        reveal.value(), watch, runs.get(reveal.step()).measurement(), runs))
                 .toList();
         session.time("pause");
         if (step().speed() != 1) {
@@ -247,7 +287,7 @@ public final class LessonCommand implements ConsoleCommand {
             values.add(new Revealed(
                     reveal.label(),
                     reading.text(),
-                    reveal.expected().filter(one -> !reading.fits(one)).map(Expected::text)));
+                    reveal.expected().filter(one -> !reading.fits(one)).map(reading::describe)));
         }
         boolean concludes = phase == Phase.RESULT && LessonPage.isAsExpected(run.stop(), values);
         return new LessonPage(

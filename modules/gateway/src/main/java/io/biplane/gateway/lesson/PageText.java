@@ -71,6 +71,12 @@ final class PageText {
                         .map(PageText::wrap)));
     }
 
+    static String ofActs(List<LessonPage.ActState> acts, Optional<String> stop) {
+        return join(Stream.of(
+                String.join("\n", acts.stream().map(PageText::act).toList()),
+                wrap(stop.orElse(""))));
+    }
+
     private static String join(Stream<String> blocks) {
         return blocks.filter(block -> !block.isEmpty())
                 .collect(Collectors.joining("\n\n", "\n", ""));

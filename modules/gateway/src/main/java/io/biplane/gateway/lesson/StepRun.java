@@ -19,6 +19,9 @@ import java.util.stream.IntStream;
 final class StepRun {
     private static final long POLL_NANOS = 50_000_000L;
 
+    /** A fault is answered at once, and begins microseconds later. */
+    private static final long FAULT_NANOS = 1_000_000L;
+
     private final SessionWatch watch;
     private final LessonSession session;
     private final List<Act> acts;
@@ -45,7 +48,11 @@ final class StepRun {
     void begin() {
         beganAtNanos = watch.nowNanos();
         measurement = new Measurement(watch);
-        perform(0);
+        if (acts.isEmpty()) {
+            simulation().after(FAULT_NANOS, this::end);
+        } else {
+            perform(0);
+        }
     }
 
     boolean isOver() {
@@ -163,7 +170,14 @@ final class StepRun {
     /** An answer comes from inside a node, so the next act gets an event of its own. */
     private void complete(int index, Progress progress, String output) {
         set(index, progress, output);
-        simulation().after(0, () -> perform(index + 1));
+        boolean awaitsFault = isFault(index)
+                && (index + 1 == acts.size()
+                        || acts.get(index + 1) instanceof Act.Type && !isFault(index + 1));
+        simulation().after(awaitsFault ? FAULT_NANOS : 0, () -> perform(index + 1));
+    }
+
+    private boolean isFault(int index) {
+        return acts.get(index) instanceof Act.Type type && type.fault().isPresent();
     }
 
     private void abort(int index, String output, String reason) {

@@ -136,6 +136,8 @@ public final class LiveSession implements AutoCloseable {
         this.current = first;
         web.ifPresent(console ->
                 console.share("lesson", () -> current.world().lesson().map(LessonCommand::page)));
+        web.ifPresent(console ->
+                console.share("move", () -> current.world().watch().failovers().lastMove()));
         this.recorder = new Recorder(recording, this.plan, listener::trouble);
         recorder.firstPorts(firstPorts);
         this.sockets =

@@ -2,6 +2,7 @@ package io.biplane.gateway.live;
 
 import io.biplane.gateway.console.Console;
 import io.biplane.gateway.folder.FolderBoundary;
+import io.biplane.gateway.lesson.LessonCommand;
 import io.biplane.gateway.recording.Mark;
 import io.biplane.gateway.recording.RecordedSession;
 import io.biplane.kernel.inbox.RecordedInput;
@@ -54,7 +55,7 @@ final class Rewind {
      * Replays up to the target and checks the digests on the way. Then it hangs up the connections
      * that are open there and sets the pace, both by ordinary recorded input.
      *
-     * @param paceLines {@code \time} lines
+     * @param paceLines {@code \time} lines; the steps of a lesson keep the pace that they had
      * @param progress takes the percentage done, and may throw to cancel
      * @return the recording of the new history
      * @throws ReplayDiverged when the replay differs from the recording
@@ -83,7 +84,10 @@ final class Rewind {
         next.tempo().resume();
         open.forEach(number ->
                 simulation.inbox().submit(Border.CHANNEL, new BorderInput.HungUp(number)));
-        paceLines.forEach(line -> simulation.inbox().submit(Console.CHANNEL, line));
+        boolean keepsPace =
+                next.world().lesson().filter(LessonCommand::controlsTime).isPresent();
+        (keepsPace ? next.world().console().paceLines() : paceLines)
+                .forEach(line -> simulation.inbox().submit(Console.CHANNEL, line));
         next.letIn();
         List<Mark> marks = new ArrayList<>(kept.marks());
         marks.add(Mark.of(simulation));

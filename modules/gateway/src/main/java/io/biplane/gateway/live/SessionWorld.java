@@ -5,6 +5,7 @@ import io.biplane.gateway.console.Tempo;
 import io.biplane.gateway.folder.FolderBoundary;
 import io.biplane.gateway.lesson.LessonCommand;
 import io.biplane.gateway.recording.SessionPlan;
+import io.biplane.gateway.watch.RegionLabels;
 import io.biplane.gateway.watch.SessionWatch;
 import io.biplane.kernel.network.LinkSpec;
 import io.biplane.kernel.sim.Simulation;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * The simulated half of a session, the same for one that is live and for its replay: whatever
@@ -99,6 +101,7 @@ final class SessionWorld implements AutoCloseable {
         }
         watch.failovers().propose(plan.home());
         news.taker = console::news;
+        news.labels = window -> RegionLabels.named(window, clusters);
         news.steps = watch.faults()::add;
         run.start();
         if (!scenario.loads().isEmpty()) {
@@ -176,19 +179,22 @@ final class SessionWorld implements AutoCloseable {
     private static final class News implements RunObserver {
         private Consumer<String> taker = text -> {};
         private Consumer<FaultWindow> steps = window -> {};
+        private UnaryOperator<FaultWindow> labels = UnaryOperator.identity();
 
         private void tell(long atNanos, String text) {
             taker.accept(String.format(Locale.ROOT, "--- %.1fs %s ---", atNanos / 1e9, text));
         }
 
         @Override
-        public void stepFired(FaultWindow window) {
+        public void stepFired(FaultWindow fired) {
+            FaultWindow window = labels.apply(fired);
             steps.accept(window);
             tell(window.fromNanos(), window.label());
         }
 
         @Override
-        public void stepCompleted(FaultWindow window) {
+        public void stepCompleted(FaultWindow completed) {
+            FaultWindow window = labels.apply(completed);
             steps.accept(window);
             if (window.lasting()) {
                 tell(window.untilNanos().orElse(window.fromNanos()), "over: " + window.label());

@@ -6,7 +6,7 @@ import io.biplane.kv.keys.TenantKeys;
 import io.biplane.recovery.change.ReplicationChange;
 import io.biplane.recovery.ingestion.IngestionPlan;
 import io.biplane.runner.LiveRun;
-import io.biplane.testbed.client.Load;
+import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimNode;
 import io.biplane.testbed.replication.ClientLedger;
@@ -18,11 +18,16 @@ import io.biplane.testbed.result.StreamCourse;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -48,7 +53,21 @@ public final class Failovers {
     private @Nullable ClientLedger ledger;
 
     /** Offered while there is no stream. */
-    private Optional<Pair> proposal = Optional.empty();
+    private Optional<TenantId> proposedSource = Optional.empty();
+
+    /** The name that it last had; a cluster that is down has no list of names. */
+    private String proposedName = "";
+
+    private final List<Consumer<Move>> moveListeners = new ArrayList<>();
+    private final Set<Leg> moved = new LinkedHashSet<>();
+    private volatile Optional<Move> lastMove = Optional.empty();
+
+    /**
+     * A step has sent the clients of one virtual cluster to another.
+     *
+     * @param job of the stream that ended with it
+     */
+    public record Move(String from, String to, long job) {}
 
     /**
      * Two virtual clusters, by their full names, of which one replicates the other.
@@ -67,7 +86,10 @@ public final class Failovers {
         FAILED_BACK
     }
 
-    private record Audited(Leg leg, long atNanos, Optional<StreamCourse.Failover> failover) {}
+    /** A complete failover, and the stream that it ended. */
+    public record Outcome(Leg leg, StreamCourse.Failover failover) {}
+
+    private record Audited(Leg leg, long atNanos, int otherCommitCount, List<Outcome> outcomes) {}
 
     Failovers(LiveRun run, RangeHealth ranges, FaultLog faults) {
         this.run = run;
@@ -82,21 +104,95 @@ public final class Failovers {
                 discover(run.clusters().of(event.host()), status);
             }
         });
+        faults.onChange(window -> {
+            if (isSwitch(window) && !FaultLog.isActive(window)) {
+                pairs.values().stream()
+                        .flatMap(pair -> leg(pair).stream())
+                        .forEach(this::announceMove);
+            }
+        });
+    }
+
+    private void announceMove(Leg leg) {
+        if (leg.hasSwitchedClients() && moved.add(leg)) {
+            Move move = new Move(leg.from(), leg.to(), leg.job());
+            lastMove = Optional.of(move);
+            moveListeners.forEach(listener -> listener.accept(move));
+        }
+    }
+
+    public void onMove(Consumer<Move> listener) {
+        moveListeners.add(listener);
+    }
+
+    /** Any thread. */
+    public Optional<Move> lastMove() {
+        return lastMove;
     }
 
     /** Proposes a stream from a virtual cluster of the first cluster, if the second has room. */
     public void propose(String source) {
         List<SimCluster> clusters = run.clusters().all();
-        String copy = source.equals("system") ? "main" : source;
         if (clusters.size() == 2 && clusters.getLast().config().virtualized()) {
-            String to = clusters.getLast().fullName(copy);
-            proposal = Optional.of(new Pair(to, clusters.getFirst().fullName(source), to))
-                    .filter(_ -> !exists(to));
+            proposedSource = clusters.getFirst().storedTables().tenantOf(source);
+            proposedName = source;
+            proposedSource =
+                    proposedSource.filter(_ -> !exists(proposal().orElseThrow().to()));
         }
     }
 
+    /** It follows a rename of its source, and ends with a drop. */
+    private Optional<Pair> proposal() {
+        SimCluster primary = run.clusters().all().getFirst();
+        return proposedSource
+                .flatMap(id -> primary.storedTables().hasCatalog()
+                        ? nameOf(primary, id)
+                        : Optional.of(proposedName))
+                .map(source -> {
+                    proposedName = source;
+                    String to = run.clusters()
+                            .all()
+                            .getLast()
+                            .fullName(source.equals("system") ? "main" : source);
+                    return new Pair(to, primary.fullName(source), to);
+                });
+    }
+
+    private static Optional<String> nameOf(SimCluster cluster, TenantId id) {
+        return id.isSystem()
+                ? Optional.of("system")
+                : cluster.storedTables()
+                        .tenants()
+                        .filter(row -> row.id().equals(id))
+                        .map(TenantRecord::name)
+                        .findFirst();
+    }
+
+    /** The full name that an end of a stream has now. */
+    public String currentName(String end, TenantId id) {
+        return nameOf(cluster(end), id).map(cluster(end)::fullName).orElse(end);
+    }
+
+    /** Those without a stream are left out once their source is gone. */
     public List<Pair> pairs() {
-        return pairs.isEmpty() ? proposal.stream().toList() : List.copyOf(pairs.values());
+        List<Pair> known = pairs.values().stream()
+                .filter(pair -> !isGone(pair.from()) || stage(pair) != Stage.NO_STREAM)
+                .toList();
+        return known.isEmpty() ? proposal().stream().toList() : known;
+    }
+
+    /** Whether no virtual cluster has that name any more, as after a rename or a drop. */
+    public boolean isGone(String virtualCluster) {
+        return cluster(virtualCluster).storedTables().hasCatalog() && !exists(virtualCluster);
+    }
+
+    /** Whether a failover has left both virtual clusters open for writes. */
+    public boolean areBothServed(Pair pair) {
+        return leg(pair).filter(Leg::isComplete).isPresent()
+                && Stream.of(pair.from(), pair.to())
+                        .allMatch(end -> running(end)
+                                .anyMatch(node -> node.isReady()
+                                        && node.served().contains(run.clusters().addressOf(end))));
     }
 
     /** Follows a pair from now on, unless it is followed already. */
@@ -111,6 +207,7 @@ public final class Failovers {
         pairs.put(pair.name(), pair);
         if (ledger == null) {
             ledger = new ClientLedger(run.simulation(), run.loads()::gatewayOf);
+            ledger.keepOtherCommits(run.simulation(), run::sinceZeroNanos);
             run.onOperation(ledger);
         }
     }
@@ -150,7 +247,7 @@ public final class Failovers {
         if (leg == null) {
             return exists(pair.to()) ? Stage.INITIAL_SCAN : Stage.NO_STREAM;
         }
-        if (cluster(pair.to()).storedTables().hasCatalog() && !exists(pair.to())) {
+        if (isGone(pair.to())) {
             return Stage.NO_STREAM;
         }
         if (leg.isComplete()) {
@@ -227,19 +324,20 @@ public final class Failovers {
         return isLinked ? Optional.empty() : Optional.of("the clusters cannot reach each other");
     }
 
-    /** The last complete failover of a pair, unless the clients stayed with its source. */
-    public Optional<StreamCourse.Failover> lastFailover(Pair pair) {
+    /**
+     * The complete failovers of a pair, oldest first, unless the clients stayed with the source.
+     */
+    public List<Outcome> outcomes(Pair pair) {
         List<Leg> legs = run.streams().watch().legs(pair.name());
         Leg leg = legs.reversed().stream().filter(Leg::isComplete).findFirst().orElse(null);
         if (leg == null || ledger == null) {
-            return Optional.empty();
+            return List.of();
         }
         Audited last = audits.get(pair.name());
-        if (last == null || last.leg() != leg || isStale(last)) {
+        if (last == null || last.leg() != leg || isStale(last, pair, ledger)) {
             List<String> loads = Stream.of(pair.from(), pair.to())
                     .flatMap(end -> run.loads().servedBy(end).stream())
-                    .map(Load::config)
-                    .map(config -> config.name())
+                    .map(load -> load.config().name())
                     .toList();
             StreamAudit.Zero zero = new StreamAudit.Zero(
                     run.zeroNanos(), run.streams().timestamp(0).wallNanos());
@@ -249,20 +347,33 @@ public final class Failovers {
             last = new Audited(
                     leg,
                     run.sinceZeroNanos(),
-                    course.legs().get(legs.indexOf(leg)).failover());
+                    ledger.otherCommitCount(),
+                    IntStream.range(0, legs.size())
+                            .boxed()
+                            .filter(i -> legs.get(i).isComplete())
+                            .flatMap(i -> course
+                                    .legs()
+                                    .get(i)
+                                    .failover()
+                                    .map(failover -> new Outcome(legs.get(i), failover))
+                                    .stream())
+                            .toList());
             audits.put(pair.name(), last);
         }
-        return last.failover();
+        return last.outcomes();
     }
 
-    /** Clients write to a live source until they move, which is after the failover's end. */
-    private boolean isStale(Audited last) {
+    /** Loads write to a live source until they move, and other clients for as long as it serves. */
+    private boolean isStale(Audited last, Pair pair, ClientLedger commits) {
+        boolean areLoadsMoving = last.outcomes().stream()
+                .filter(outcome -> outcome.leg() == last.leg())
+                .map(Outcome::failover)
+                .filter(one -> one.outage().filter(StreamCourse.Outage::isOver).isEmpty())
+                .flatMap(one -> one.completion().stream())
+                .anyMatch(end -> last.atNanos() < end.atNanos() + FOLLOWED_NANOS);
         return run.sinceZeroNanos() >= last.atNanos() + SECOND_NANOS
-                && last.failover()
-                        .filter(one ->
-                                one.outage().filter(StreamCourse.Outage::isOver).isEmpty())
-                        .flatMap(StreamCourse.Failover::completion)
-                        .filter(end -> last.atNanos() < end.atNanos() + FOLLOWED_NANOS)
-                        .isPresent();
+                && (areLoadsMoving
+                        || commits.otherCommitCount() > last.otherCommitCount()
+                                && areBothServed(pair));
     }
 }

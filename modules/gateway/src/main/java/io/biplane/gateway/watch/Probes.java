@@ -88,6 +88,9 @@ public final class Probes {
 
         /** A request can succeed where the statement that it stands for is refused. */
         private Optional<String> refusal(SimCluster cluster) {
+            if (ability == Ability.LOG_IN) {
+                return Balancer.obstacle(cluster);
+            }
             return ability == Ability.CREATE_VIRTUAL_CLUSTER
                     ? cluster.config()
                             .policy()

@@ -64,6 +64,14 @@ public final class RangeHealth {
         });
     }
 
+    /** The full names of a cluster's ranges that cannot serve. */
+    public List<String> unavailable(SimCluster cluster) {
+        return cluster.ranges().stream()
+                .filter(range -> of(cluster, range) == State.UNAVAILABLE)
+                .map(range -> cluster.fullName(range.id().toString()))
+                .toList();
+    }
+
     public State of(SimCluster cluster, RangeDescriptor range) {
         List<ReplicaDescriptor> voters =
                 range.replicas().stream().filter(ReplicaDescriptor::isVoter).toList();

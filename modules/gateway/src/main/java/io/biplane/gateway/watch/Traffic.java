@@ -34,6 +34,8 @@ public final class Traffic {
     /** Seconds with traffic that are kept per virtual cluster. Our choice: longer than a class. */
     private static final int KEPT = 7_200;
 
+    private static final int RECENT_SECONDS = 3;
+
     private final LiveRun run;
     private final TreeMap<String, Series> series = new TreeMap<>();
 
@@ -42,6 +44,9 @@ public final class Traffic {
 
     /** The region of the node that ran the last statement of each simulated client. */
     private final TreeMap<String, String> gatewayRegions = new TreeMap<>();
+
+    /** By virtual cluster. */
+    private final TreeMap<String, LastError> lastErrors = new TreeMap<>();
 
     private final TreeMap<String, TenantId> ids = new TreeMap<>();
     private final TreeSet<String> simulatedClients = new TreeSet<>();
@@ -58,6 +63,8 @@ public final class Traffic {
             return ok + errors == 0;
         }
     }
+
+    private record LastError(long second, String text) {}
 
     private static final class Series {
         private final TreeMap<Long, Point> closed = new TreeMap<>();
@@ -121,6 +128,13 @@ public final class Traffic {
                 .toList();
     }
 
+    /** The last error that a load's client got in a virtual cluster, unless it is seconds old. */
+    public Optional<String> recentError(String virtualCluster) {
+        return Optional.ofNullable(lastErrors.get(virtualCluster))
+                .filter(last -> nowSecond() - last.second() <= RECENT_SECONDS)
+                .map(LastError::text);
+    }
+
     private long nowSecond() {
         return run.sinceZeroNanos() / SECOND_NANOS;
     }
@@ -177,8 +191,12 @@ public final class Traffic {
                 long atNanos,
                 Samples.Outcome outcome,
                 Entry entry) {
+            String virtualCluster = SimClusters.beside(client.balancer(), client.address());
+            if (!entry.error().isEmpty()) {
+                lastErrors.put(virtualCluster, new LastError(nowSecond(), entry.error()));
+            }
             add(
-                    SimClusters.beside(client.balancer(), client.address()),
+                    virtualCluster,
                     client.load()
                             .regionOf(client.number())
                             .or(() -> Optional.ofNullable(gatewayRegions.get(client.name()))),

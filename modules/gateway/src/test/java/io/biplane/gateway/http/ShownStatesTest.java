@@ -145,8 +145,36 @@ class ShownStatesTest {
         assertThat(sentences()).containsOnlyOnce("The SQL server of app started on n9.");
     }
 
+    @Test
+    void when_noNodeIsLive_then_theBalancerHasNone_and_theSurvivorsStillServe() throws Exception {
+        start(5, "25.2");
+        assertThat(
+                        succeeds(
+                                "system",
+                                "ALTER VIRTUAL CLUSTER app SET CLUSTER SETTING sql.defaults.distsql = 'off'"))
+                .isTrue();
+        assertThat(sentences("app")).contains("sql.defaults.distsql was set to off in app.");
+        assertThat(ChartPages.overview(query("system")).clusters().getFirst().balancer())
+                .isEmpty();
+
+        fault("kill [n1, n4, n5]", 10);
+
+        ChartPages.Cluster shown =
+                ChartPages.overview(query("system")).clusters().getFirst();
+        assertThat(shown.balancer().orElseThrow()).contains("no ready node", "n2, n3");
+        assertThat(shown.nodes())
+                .extracting(SystemPages.Node::state)
+                .containsExactly("down", "unavailable", "unavailable", "down", "down");
+        assertThat(works("app", Ability.LOG_IN)).isFalse();
+        assertThat(succeeds("app", "SELECT 1")).isTrue();
+    }
+
     private List<String> sentences() {
-        return events.after(0, query("system").view(), true, false).events().stream()
+        return sentences("system");
+    }
+
+    private List<String> sentences(String virtualCluster) {
+        return events.after(0, query(virtualCluster).view(), true, false).events().stream()
                 .map(Events.Event::text)
                 .toList();
     }

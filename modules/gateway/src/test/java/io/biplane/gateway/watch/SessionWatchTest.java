@@ -182,6 +182,41 @@ class SessionWatchTest {
         assertThat(type(count)).contains("1 sessions");
     }
 
+    @Test
+    void when_aLineHasSeveralStatements_then_theyShareASession_until_oneFails() throws Exception {
+        start(1);
+
+        assertThat(
+                        type(
+                                "CREATE TABLE t (s TEXT); BEGIN; INSERT INTO t VALUES ('a;b'); COMMIT; SELECT s FROM t;"))
+                .containsSubsequence("CREATE TABLE", "BEGIN", "INSERT", "COMMIT", "a;b");
+        assertThat(type("SELECT nope; DELETE FROM t")).contains("ERROR").doesNotContain("DELETE");
+        assertThat(type("BEGIN; DELETE FROM t")).contains("rolled back");
+        assertThat(type("SET application_name = 'x1'; SHOW application_name")).contains("x1");
+        assertThat(type("SET application_name = 'x1'")).contains("SET does nothing here");
+        assertThat(type("SELECT s FROM t")).contains("(1 row)");
+    }
+
+    @Test
+    void when_thePromptsVirtualClusterIsUnknownOrRenamed_then_itSaysSoOrFollows() throws Exception {
+        start(1);
+        assertThat(type("\\vc use nosuch")).contains("no virtual cluster nosuch", "system, app");
+        type("\\load start");
+        type("DROP TABLE demo_load");
+        run.simulation().runFor(SECOND);
+        assertThat(answers.get(0L).text()).contains("the load in app fails", "does not exist");
+        assertThat(watch.traffic().recentError("app").orElseThrow()).contains("demo_load");
+        assertThat(type("\\load start")).contains("has its table demo_load again");
+
+        type("\\vc stop app");
+        assertThat(type("\\load stop")).contains("stopped");
+        type("\\vc in system ALTER VIRTUAL CLUSTER app RENAME TO shop");
+        type("\\vc start shop");
+        run.simulation().runFor(2 * SECOND);
+
+        assertThat(type("SHOW TABLES")).contains("demo_load");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"ALTER VIRTUAL CLUSTER app RENAME TO old", "DROP VIRTUAL CLUSTER app"})
     void when_aNamePassesOn_then_itsLoadsHaveEnded(String removal) throws Exception {

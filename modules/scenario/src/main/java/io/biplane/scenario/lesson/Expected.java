@@ -30,13 +30,32 @@ public sealed interface Expected {
         }
     }
 
-    /** Whole words that an answer contains, so that 0 does not fit 10. */
+    /** Whole words that an answer contains, so that 0 fits neither 10 nor 0.5. No error fits. */
     record Words(String text) implements Expected {
         @Override
         public boolean fits(String shown, OptionalDouble number) {
-            return Pattern.compile("(?<!\\w)" + Pattern.quote(text) + "(?!\\w)")
+            return Pattern.compile("(?<![\\w-]|\\d\\.)" + Pattern.quote(text) + "(?!-?\\w|\\.\\d)")
                     .matcher(shown)
                     .find();
+        }
+    }
+
+    /**
+     * An error, and nothing else.
+     *
+     * @param words that its text contains; empty for any error
+     */
+    record Failure(String words) implements Expected {
+        public static final String WORD = "ERROR";
+
+        @Override
+        public String text() {
+            return words.isEmpty() ? "an error" : "an error with '" + words + "'";
+        }
+
+        @Override
+        public boolean fits(String shown, OptionalDouble number) {
+            return words.isEmpty() || new Words(words).fits(shown, number);
         }
     }
 }

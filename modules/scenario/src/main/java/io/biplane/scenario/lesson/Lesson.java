@@ -1,5 +1,7 @@
 package io.biplane.scenario.lesson;
 
+import io.biplane.scenario.timeline.Condition;
+
 import java.util.List;
 import java.util.Optional;
 
@@ -62,6 +64,7 @@ public record Lesson(String title, List<Step> steps, Exercise exercise, String r
      * @param check the acts that precede each reading of the goals
      * @param answer acts that reach the goals
      * @param explanation of the answer
+     * @param wrongAnswers attempts that the goals must reject; students do not see them
      */
     public record Exercise(
             String task,
@@ -70,11 +73,13 @@ public record Lesson(String title, List<Step> steps, Exercise exercise, String r
             List<Act> check,
             List<Goal> goals,
             List<Act> answer,
-            String explanation) {
+            String explanation,
+            List<WrongAnswer> wrongAnswers) {
         public Exercise {
             check = List.copyOf(check);
             goals = List.copyOf(goals);
             answer = List.copyOf(answer);
+            wrongAnswers = List.copyOf(wrongAnswers);
         }
     }
 
@@ -83,6 +88,16 @@ public record Lesson(String title, List<Step> steps, Exercise exercise, String r
      *
      * @param reveal always has an expectation
      * @param otherwise the correction for a student who has missed it; may be empty
+     * @param during a metric covers the last period of the exercise in which this state held
      */
-    public record Goal(Reveal reveal, String otherwise) {}
+    public record Goal(Reveal reveal, String otherwise, Optional<Condition> during) {}
+
+    /**
+     * An attempt that must miss a goal.
+     *
+     * @param misses the label of that goal; empty for any
+     * @param undo acts that lead back to the start of the exercise; without them, the steps are
+     *     played again
+     */
+    public record WrongAnswer(List<Act> acts, Optional<String> misses, Optional<List<Act>> undo) {}
 }

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,7 +34,11 @@ final class LessonBinder {
     /** For {@code of} in a goal, unless a step has this id. */
     private static final String WHOLE_EXERCISE = "exercise";
 
+    private static final Pattern FAILURE =
+            Pattern.compile(Expected.Failure.WORD + "(?:[:\\s]+(.*))?");
+
     private final Scenario scenario;
+    private final String expanded;
     private final ReadContext context;
     private final ActBinder acts;
     private final List<Lesson.Step> steps = new ArrayList<>();
@@ -42,6 +47,7 @@ final class LessonBinder {
 
     LessonBinder(Scenario scenario, String expanded, ReadContext context) {
         this.scenario = scenario;
+        this.expanded = expanded;
         this.context = context;
         this.acts = new ActBinder(scenario, expanded, context);
     }
@@ -51,7 +57,7 @@ final class LessonBinder {
         return new Lesson(
                 scenario.heading().title(),
                 steps,
-                exercise(lesson.value(LessonKeys.EXERCISE)),
+                exercise(lesson.value(LessonKeys.EXERCISE), lesson.value(LessonKeys.STEPS)),
                 text(lesson, LessonKeys.RECAP));
     }
 
@@ -60,10 +66,15 @@ final class LessonBinder {
     }
 
     private List<Act> acts(Fields fields, SchemaKey<List<Fields>> key) {
-        return fields.optional(key).orElse(List.of()).stream().map(acts::bind).toList();
+        return acts(fields, key, acts);
     }
 
-    private Lesson.Exercise exercise(Fields exercise) {
+    private static List<Act> acts(Fields fields, SchemaKey<List<Fields>> key, ActBinder binder) {
+        return fields.optional(key).orElse(List.of()).stream().map(binder::bind).toList();
+    }
+
+    private Lesson.Exercise exercise(Fields exercise, List<Fields> before) {
+        require("an exercise", exercise, LessonKeys.WRONG, LessonKeys.GOALS);
         require("an exercise", exercise, LessonKeys.CHECK, LessonKeys.GOALS);
         exercise.optional(LessonKeys.ANSWER).orElse(List.of()).stream()
                 .filter(act -> act.has(LessonKeys.ID))
@@ -74,17 +85,52 @@ final class LessonBinder {
         indexes.putIfAbsent(WHOLE_EXERCISE, Lesson.Reveal.WHOLE_EXERCISE);
         // The check may name what the answer creates.
         List<Act> answer = acts(exercise, LessonKeys.ANSWER);
+        List<Act> check = acts(exercise, LessonKeys.CHECK);
+        List<Lesson.Goal> goals = exercise.optional(LessonKeys.GOALS).orElse(List.of()).stream()
+                .map(this::goal)
+                .toList();
         return new Lesson.Exercise(
                 text(exercise, LessonKeys.TASK),
                 text(exercise, LessonKeys.HINT),
                 exercise.value(LessonKeys.SPEED),
-                acts(exercise, LessonKeys.CHECK),
-                exercise.optional(LessonKeys.GOALS).orElse(List.of()).stream()
-                        .map(goal ->
-                                new Lesson.Goal(reveal(goal), text(goal, LessonKeys.OTHERWISE)))
-                        .toList(),
+                check,
+                goals,
                 answer,
-                text(exercise, LessonKeys.CONCLUDE));
+                text(exercise, LessonKeys.CONCLUDE),
+                exercise.optional(LessonKeys.WRONG).orElse(List.of()).stream()
+                        .map(wrong -> wrongAnswer(wrong, before, goals))
+                        .toList());
+    }
+
+    private Lesson.Goal goal(Fields goal) {
+        int failures = context.failures();
+        Lesson.Reveal reveal = reveal(goal);
+        Optional<Condition> during = goal.optional(LessonKeys.DURING).flatMap(state -> {
+            SourcePosition position = goal.position(LessonKeys.DURING);
+            if (context.failures() == failures
+                    && (goal.has(LessonKeys.OF) || !(reveal.value() instanceof Value.OfMetric))) {
+                report(position, "'during' is for metrics without 'of'", "leave it out");
+            }
+            return state(state, position);
+        });
+        return new Lesson.Goal(reveal, text(goal, LessonKeys.OTHERWISE), during);
+    }
+
+    /** It follows the steps, and neither the answer nor another wrong answer. */
+    private Lesson.WrongAnswer wrongAnswer(
+            Fields wrong, List<Fields> before, List<Lesson.Goal> goals) {
+        ActBinder own = new ActBinder(scenario, expanded, context);
+        before.forEach(step -> acts(step, LessonKeys.ACTS, own));
+        Optional<String> misses = wrong.optional(LessonKeys.MISSES);
+        misses.ifPresent(label -> checkName(
+                "goal",
+                label,
+                goals.stream().map(goal -> goal.reveal().label()).toList(),
+                wrong.position(LessonKeys.MISSES)));
+        return new Lesson.WrongAnswer(
+                acts(wrong, LessonKeys.ATTEMPT, own),
+                misses,
+                wrong.optional(LessonKeys.UNDO).map(_ -> acts(wrong, LessonKeys.UNDO, own)));
     }
 
     private Lesson.Step step(Fields step) {
@@ -151,8 +197,10 @@ final class LessonBinder {
     }
 
     private Value value(String text, SourcePosition position) {
-        if (text.equals(Value.NodesDown.WORD)) {
-            return new Value.NodesDown();
+        for (Value.Count count : Value.Count.values()) {
+            if (text.equals(count.word())) {
+                return count;
+            }
         }
         Matcher call = CALL.matcher(text);
         if (!call.matches()) {
@@ -167,7 +215,9 @@ final class LessonBinder {
             return new Value.Nodes(acts.targets(argument, position));
         }
         if (call.group(1).equals("state")) {
-            return state(argument, position);
+            return state(argument, position)
+                    .<Value>map(Value.State::new)
+                    .orElse(new Value.Result(argument));
         }
         checkName("line", argument, acts.ids(), position);
         return call.group(1).equals("outcome")
@@ -175,7 +225,7 @@ final class LessonBinder {
                 : new Value.Result(argument);
     }
 
-    private Value state(String state, SourcePosition position) {
+    private Optional<Condition> state(String state, SourcePosition position) {
         Optional<Condition> condition = acts.condition(state, position);
         if (condition.orElse(null) instanceof Condition.Event event) {
             report(
@@ -183,7 +233,7 @@ final class LessonBinder {
                     "an event is no state",
                     "count it with the metric count(" + event.kind() + ")");
         }
-        return condition.<Value>map(Value.State::new).orElse(new Value.Result(state));
+        return condition;
     }
 
     private Value metric(Metric metric, SourcePosition position) {
@@ -210,8 +260,8 @@ final class LessonBinder {
             return new Expected.Within(
                     bound(written, measured.metric().text(), measured.metric().unit()));
         }
-        if (value instanceof Value.NodesDown) {
-            return new Expected.Within(bound(written, Value.NodesDown.WORD, Metric.Unit.COUNT));
+        if (value instanceof Value.Count count) {
+            return new Expected.Within(bound(written, count.word(), Metric.Unit.COUNT));
         }
         if (value instanceof Value.State) {
             List<String> words = List.of(Value.State.YES, Value.State.NO);
@@ -220,7 +270,10 @@ final class LessonBinder {
         if (value instanceof Value.Outcome) {
             checkName("outcome", written.text(), OUTCOMES, written.position());
         }
-        return new Expected.Words(written.text());
+        Matcher failure = FAILURE.matcher(written.text());
+        return value instanceof Value.Result && failure.matches()
+                ? new Expected.Failure(Objects.requireNonNullElse(failure.group(1), ""))
+                : new Expected.Words(written.text());
     }
 
     private BoundText bound(LessonKeys.Written written, String metric, Metric.Unit unit) {

@@ -8,6 +8,9 @@ import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeReader;
 import io.biplane.scenario.language.syntax.TreeWriter;
+import io.biplane.scenario.language.types.DurationText;
+import io.biplane.scenario.model.Arrivals;
+import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.source.Problem;
 
@@ -19,7 +22,7 @@ import java.util.Optional;
 /**
  * A lesson file without mistakes.
  *
- * @param scenario for the seed that the file was read with
+ * @param scenario for the seed that the file was read with; its loads outlast its horizon
  * @param expanded the scenario as {@link ScenarioFile#expanded} writes it, followed by the lesson;
  *     itself a lesson file, which a recording keeps
  */
@@ -85,7 +88,51 @@ public record LessonFile(Scenario scenario, Lesson lesson, String expanded) {
             throw invalid(context);
         }
         Tree own = new Tree.Mapping(List.of(section.get()), section.get().key().position());
-        return Optional.of(new LessonFile(scenario, lesson, expanded + TreeWriter.write(own)));
+        return Optional.of(new LessonFile(
+                withEndlessLoads(scenario), lesson, expanded + TreeWriter.write(own)));
+    }
+
+    /** A student may take any time, and goals need the loads. */
+    private static Scenario withEndlessLoads(Scenario scenario) {
+        return new Scenario(
+                scenario.heading(),
+                scenario.seed(),
+                scenario.variant(),
+                scenario.times(),
+                scenario.clusters(),
+                scenario.environment(),
+                scenario.streams(),
+                scenario.setUp(),
+                scenario.loads().stream()
+                        .map(load ->
+                                load.arrivals().untilNanos() < scenario.times().horizonNanos()
+                                        ? load
+                                        : endless(load))
+                        .toList(),
+                scenario.timeline(),
+                scenario.expectations(),
+                scenario.omitted());
+    }
+
+    private static LoadSpec endless(LoadSpec load) {
+        Arrivals own = load.arrivals();
+        return new LoadSpec(
+                load.name(),
+                load.virtualCluster(),
+                load.regions(),
+                load.workload(),
+                load.clients(),
+                new Arrivals(
+                        own.model(),
+                        own.ratePerSecond(),
+                        own.fromNanos(),
+                        DurationText.NANOS_MAX,
+                        own.rampNanos(),
+                        own.only()),
+                load.timeoutNanos(),
+                load.sloNanos(),
+                load.hasDefaultChecks(),
+                load.position());
     }
 
     private static InvalidScenario invalid(ReadContext context) {

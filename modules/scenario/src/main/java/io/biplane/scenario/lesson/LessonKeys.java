@@ -86,6 +86,20 @@ final class LessonKeys {
     static final SchemaKey<String> OTHERWISE =
             optional("otherwise", Names.TEXT, "Shown if it is not.");
 
+    static final SchemaKey<String> DURING = optional(
+            "during", Names.TEXT, "A state; a metric covers the last period in which it held.");
+
+    static final SchemaKey<String> MISSES =
+            optional("misses", Names.TEXT, "The label of a goal that must be missed.");
+    static final SchemaKey<List<Fields>> ATTEMPT =
+            required(ACTS.name(), ListShape.of(ACT, 1), "In order.");
+    static final SchemaKey<List<Fields>> UNDO =
+            optional("undo", ListShape.of(ACT, 0), "Acts that lead back to the exercise's start.");
+    static final SchemaKey<List<Fields>> WRONG = optional(
+            "wrong",
+            ListShape.of(SectionShape.of("wrong answer", "An attempt.", ATTEMPT, MISSES, UNDO), 1),
+            "Attempts that the goals must reject.");
+
     static final SchemaKey<String> TASK = required("task", Names.TEXT, "What the student does.");
     static final SchemaKey<String> HINT = optional("hint", Names.TEXT, "Shown on request.");
     static final SchemaKey<List<Fields>> CHECK =
@@ -93,7 +107,9 @@ final class LessonKeys {
     static final SchemaKey<List<Fields>> GOALS = optional(
             "goals",
             ListShape.of(
-                    SectionShape.of("goal", "A value.", LABEL, VALUE, OF, TARGET, OTHERWISE), 1),
+                    SectionShape.of(
+                            "goal", "A value.", LABEL, VALUE, OF, DURING, TARGET, OTHERWISE),
+                    1),
             "What must be true.");
     static final SchemaKey<List<Fields>> ANSWER =
             optional("answer", ListShape.of(ACT, 1), "Acts that reach the goals.");
@@ -101,7 +117,16 @@ final class LessonKeys {
     static final SchemaKey<Fields> EXERCISE = required(
             "exercise",
             SectionShape.withShorthand(
-                    "exercise", "A task.", TASK, HINT, SPEED, CHECK, GOALS, ANSWER, CONCLUDE),
+                    "exercise",
+                    "A task.",
+                    TASK,
+                    HINT,
+                    SPEED,
+                    CHECK,
+                    GOALS,
+                    ANSWER,
+                    CONCLUDE,
+                    WRONG),
             "The page after the steps.");
     static final SchemaKey<String> RECAP = optional("recap", Names.TEXT, "For the last page.");
 

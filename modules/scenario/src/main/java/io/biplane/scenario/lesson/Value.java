@@ -5,6 +5,7 @@ import io.biplane.scenario.timeline.Condition;
 import io.biplane.scenario.timeline.Target;
 
 import java.util.List;
+import java.util.Locale;
 
 /** What a lesson can measure. */
 public sealed interface Value {
@@ -20,9 +21,16 @@ public sealed interface Value {
         public static final String NO = "no";
     }
 
-    /** The number of nodes, in all clusters, whose process is not running. */
-    record NodesDown() implements Value {
-        static final String WORD = "nodes_down";
+    /** A number of things in all clusters, when the step ends. */
+    enum Count implements Value {
+        /** Nodes whose process is not running. */
+        NODES_DOWN,
+        /** Ranges that the console shows as unavailable. */
+        RANGES_UNAVAILABLE;
+
+        String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
     /** Whether the line with that id succeeded. */

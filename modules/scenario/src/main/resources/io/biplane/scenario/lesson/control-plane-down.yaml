@@ -10,8 +10,6 @@ clusters:
 load:
   app: { virtual_cluster: shop, workload: kv, clients: 9, rate: 30/s, read_percent: 50, keys: 100 }
 
-horizon: 30m
-
 lesson:
   steps:
     - title: Where the control plane lives
@@ -115,25 +113,29 @@ lesson:
 
   exercise:
     task: >
-      Three dead nodes stopped the control plane. Was it their number? Kill three nodes again, but so that both planes keep working.
+      Three dead nodes stopped the control plane. Was it their number? Kill three nodes again, but so that both planes keep working: every range must
+      keep a majority of its replicas.
 
       Click a node to kill or restart it, or type `\fault kill n1`. The Ranges link shows where the replicas are.
     hint: >
-      `system.tables` has five replicas, and can lose two. Each range of the shop has three, and can lose one.
-    speed: 5
-    check:
-      - wait: 12s
-      - measure: 2s
-      - { in: system, type: "ALTER VIRTUAL CLUSTER shop SET CLUSTER SETTING sql.defaults.distsql = 'auto'", id: change, within: 5s }
+      The control plane has more ranges than `system.tables`. `system.meta` says where each range is, and `system.liveness` which nodes are up. Each has five
+      replicas, and can lose two. A range of a data plane has three, and can lose one.
     goals:
       - { label: Dead nodes, value: nodes_down, expect: at least 3, otherwise: Kill three nodes and leave them dead. }
-      - { label: A change in the control plane, value: outcome(change), expect: succeeded, otherwise: "Three replicas of `system.tables` are down. Restart one of them, and kill another node." }
-      - { label: Shop operations, value: app.throughput, expect: at least 15/s, otherwise: "A range of the shop has lost two of its three replicas. Restart one of them, and kill another node." }
+      - { label: Ranges without a majority, value: ranges_unavailable, expect: 0, otherwise: "Find them under the Ranges link. Restart a node that has a replica of them, and kill another." }
     answer:
       - '\fault kill [n2, n4, n7]'
     conclude: >
-      The control plane keeps three of its five replicas, and the shop two of three. What counts is not how many nodes die, but whether each range keeps a
+      Each range of the control plane keeps three of its five replicas, and each of the shop two of three. What counts is not how many nodes die, but whether each range keeps a
       majority.
+    wrong:
+      # The control plane's tables and the shop go on, but meta and liveness do not.
+      - misses: Ranges without a majority
+        act: ['\fault kill [n3, n4, n5]']
+        undo: ['\fault restart [n3, n4, n5]', wait: 1s]
+      - misses: Dead nodes
+        act: ['\fault kill [n2, n7]']
+        undo: ['\fault restart [n2, n7]', wait: 1s]
 
   recap: >
     The control plane is ordinary replicated data, and stops when it loses its quorum. Applications go on, because their queries do not need it.

@@ -13,8 +13,6 @@ load:
   stock: { virtual_cluster: shop, workload: kv, clients: 5, rate: 20/s, read_percent: 50, keys: 100, timeout: 2s }
   posts: { virtual_cluster: blog, workload: kv, clients: 5, rate: 30/s, read_percent: 50, keys: 100, timeout: 2s }
 
-horizon: 30m
-
 lesson:
   steps:
     - title: The blast radius
@@ -128,6 +126,7 @@ lesson:
       - { label: Dead nodes, value: nodes_down, expect: 2, otherwise: Exactly two of the five nodes must be down. }
       - { label: Shop operations that succeed, value: stock.availability, expect: 100%, otherwise: "The shop needs two of n1, n2 and n3." }
       - { label: Blog operations that succeed, value: posts.availability, expect: 0%, otherwise: "The blog still has two of n3, n4 and n5." }
+      - { label: Ranges without a majority, value: ranges_unavailable, expect: at least 1, otherwise: "The dead nodes must be what stops the blog, not a stopped service." }
     answer:
       - '\fault restart [n1, n2]'
       - wait: 15s
@@ -136,6 +135,13 @@ lesson:
       The blog is left with one replica of three. The shop has all of its own, and the control plane three of five.
 
       Is there a pair of nodes that takes down both applications? Is there one that takes down the control plane?
+    wrong:
+      - misses: Blog operations that succeed
+        act: ['\fault restart n1', '\fault kill n4']
+        undo: ['\fault restart n4', '\fault kill n1']
+      - misses: Shop operations that succeed
+        act: ['\fault restart n1', '\fault kill n3']
+        undo: ['\fault restart n3', '\fault kill n1']
 
   recap: >
     A data plane can lose a SQL server, its service or the quorum of its data. None of these stops its neighbour or the control plane.

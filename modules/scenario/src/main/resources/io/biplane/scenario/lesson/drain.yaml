@@ -17,8 +17,6 @@ load:
   virtual: { cluster: virtual, virtual_cluster: shop, workload: kv, clients: 12, rate: 120/s, read_percent: 65, span_percent: 25, keys: 200, statements: 300 }
   plain: { cluster: plain, virtual_cluster: shop, workload: kv, clients: 12, rate: 120/s, read_percent: 65, span_percent: 25, keys: 200, statements: 300 }
 
-horizon: 30m
-
 lesson:
   steps:
     - title: Leaving politely
@@ -117,6 +115,12 @@ lesson:
       - { label: n3 is in service, value: state(live(virtual.n3)), expect: "yes", otherwise: A drained node serves again only after a restart. }
       - { label: The shop saves statistics, value: result(flush), expect: "false", otherwise: "The shop's SQL servers follow the settings of `virtual.shop`, not those of `system`." }
       - { label: n2 is drained, value: state(drained(virtual.n2)), expect: "yes", otherwise: "Drain it, and wait until the drain is over. A killed node is not drained." }
+      - label: Flows refused during its drain
+        value: flow_refused
+        during: draining(virtual.n2)
+        expect: at most 3
+        otherwise: The setting helps only a drain that comes after it. Change it first. If n2 is drained already, restart it and drain it again.
+      - { label: Errors during its drain, value: virtual.errors, during: draining(virtual.n2), expect: 0, otherwise: "The shop must work while n2 is drained, so n3 has to be back first." }
     answer:
       - '\fault restart virtual.n3'
       - { in: virtual.shop, type: SET CLUSTER SETTING sql.stats.flush.enabled = false }
@@ -125,6 +129,21 @@ lesson:
       - until: drained(virtual.n2)
     conclude: >
       With nothing to save, the server deletes its row sooner, so fewer flows are sent to it and refused. The price is the lost statistics.
+    wrong:
+      - misses: Flows refused during its drain
+        act:
+          - '\fault restart virtual.n3'
+          - wait: 8s
+          - '\fault drain virtual.n2'
+          - until: drained(virtual.n2)
+          - { in: virtual.shop, type: SET CLUSTER SETTING sql.stats.flush.enabled = false }
+        undo:
+          - '\fault restart virtual.n2'
+          - { in: virtual.shop, type: RESET CLUSTER SETTING sql.stats.flush.enabled }
+          - wait: 3s
+      - misses: The shop saves statistics
+        act: [{ in: virtual.system, type: SET CLUSTER SETTING sql.stats.flush.enabled = false }]
+        undo: [{ in: virtual.system, type: RESET CLUSTER SETTING sql.stats.flush.enabled }]
 
   recap: >
     A drain fails no operation, because a node hands over its clients and its leases before it stops.

@@ -10,8 +10,6 @@ streams:
 load:
   app: { cluster: east, virtual_cluster: shop, workload: kv, clients: 4, rate: 10/s, read_percent: 50, keys: 100 }
 
-horizon: 30m
-
 lesson:
   steps:
     - title: A second data centre
@@ -93,7 +91,7 @@ lesson:
       reveal:
         - { label: Orders in west, value: result(orders), expect: tea }
         - { label: Coffee orders in west, value: result(coffee), expect: 0 }
-        - { label: Other confirmed writes that were lost, value: standby.lost_writes, expect: at least 1 }
+        - { label: Writes of other customers that were lost, value: standby.lost_writes, expect: at least 1 }
         - { label: Age of the recovery point (RPO), value: standby.rpo, expect: at least 1s }
         - { label: Time without service (RTO), value: standby.rto }
       conclude: >
@@ -131,9 +129,19 @@ lesson:
     conclude: >
       The two shops had different histories, and the database does not merge them. A failback keeps west's. What the failover lost must be copied by hand,
       before the failback discards it.
+    wrong:
+      # The coffee is there, in a shop that has no customers.
+      - misses: Failbacks
+        act: ['\fault restart east.all_nodes', wait: 5s]
+        undo: ['\fault power_off east.all_nodes']
+      - misses: Order 2 in east
+        act: [{ in: west.shop, type: "INSERT INTO orders VALUES (2, 'coffee')" }]
+        undo: [{ in: west.shop, type: DELETE FROM orders WHERE id = 2 }]
 
   recap: >
-    A standby lags by seconds, so a failover loses the writes that were confirmed in that time (the RPO). A person decides on it, which adds to the time
-    without service (the RTO).
+    A standby lags by seconds, so a failover loses the last confirmed writes. The largest lag is the worst case. The actual loss (the RPO) is usually smaller:
+    the lag drops at each checkpoint, and the standby can still use changes that have already arrived.
+
+    A person decides on a failover, which adds to the time without service (the RTO).
 
     A planned failover, such as the end of a failback, first holds the clients and loses nothing.

@@ -10,8 +10,6 @@ clusters:
 load:
   stock: { virtual_cluster: shop, workload: kv, clients: 20, rate: 30/s, read_percent: 50, keys: 100, timeout: 20s }
 
-horizon: 30m
-
 lesson:
   steps:
     - title: Three copies, one in charge
@@ -125,6 +123,7 @@ lesson:
     goals:
       - { label: Dead nodes, value: nodes_down, expect: 0, otherwise: Restart every node that is down. }
       - { label: Node with the lease, value: node(leaseholder(shop.stock)), expect: n5, otherwise: "The lease stays where it is until it is transferred. Do that once n5 is up." }
+      - { label: Longest time without an answer, value: stock.unavailable, of: exercise, expect: < 1s, otherwise: "A crash of the leaseholder left a gap. Rewind to before it, and transfer the lease instead." }
       - { label: Shop operations, value: stock.throughput, expect: at least 15/s, otherwise: The range is not serving yet. Wait a few seconds. }
     answer:
       - '\fault restart n5'
@@ -135,6 +134,13 @@ lesson:
 
       Now freeze it with `\fault pause: leaseholder(shop.stock), for: 10s`. It wakes up believing that it is still in charge. What keeps it from answering
       with old data?
+    wrong:
+      - misses: Node with the lease
+        act: ['\fault restart n5', wait: 3s]
+        undo: ['\fault kill n5']
+      - misses: Dead nodes
+        act: ['\fault transfer_lease { range: shop.stock, to: n3 }']
+        undo: []
 
   recap: >
     A write is confirmed when a majority of replicas has it, so one crash loses no confirmed write.

@@ -21,8 +21,6 @@ timeline:
   - { at: 2s, id: small-machines, slow_cpu: { node: all_nodes, factor: 40 } }
   - { at: 2s, id: batch-waits, pause_clients: batch }
 
-horizon: 30m
-
 lesson:
   steps:
     - title: Separate data, shared processors
@@ -137,6 +135,17 @@ lesson:
       - { in: system, type: SET CLUSTER SETTING admission.kv.enabled = true }
     conclude: >
       Admission control protects the shop and hands the rest to the batch job. A fixed limit could do that for only one level of traffic.
+    wrong:
+      - misses: Shop median
+        act:
+          - { in: system, type: SET CLUSTER SETTING admission.kv.enabled = false }
+          - { in: system, type: SET CLUSTER SETTING kv.tenant_rate_limiter.rate_limit = 100000 }
+        undo:
+          - { in: system, type: SET CLUSTER SETTING kv.tenant_rate_limiter.rate_limit = 25 }
+          - { in: system, type: SET CLUSTER SETTING admission.kv.enabled = true }
+      - misses: Batch operations
+        act: [{ in: system, type: SET CLUSTER SETTING admission.kv.enabled = false }]
+        undo: [{ in: system, type: SET CLUSTER SETTING admission.kv.enabled = true }]
 
   recap: >
     Virtual clusters share processors, so a busy one can slow a quiet one without breaking any rule.

@@ -30,8 +30,6 @@ load:
   shop: { virtual_cluster: shop, database: app, workload: sql, scripts: { write.sql: 1 }, regions: { us-east1: 50%, europe-west1: 50% }, clients: 4, rate: 6/s, timeout: 2s }
   bank: { virtual_cluster: bank, database: app, workload: sql, scripts: { write.sql: 1 }, regions: { us-east1: 50%, europe-west1: 50% }, clients: 4, rate: 6/s, timeout: 2s }
 
-horizon: 30m
-
 lesson:
   steps:
     - title: Near and far
@@ -145,6 +143,13 @@ lesson:
     conclude: >
       All three voters are in Europe now, and `us-east1` pays for the trip. A table that is `REGIONAL BY ROW` gives each row its own home, so that customers in
       both regions are near their data.
+    wrong:
+      - misses: Bank write from Europe
+        act: ['\fault restart region(us-east1)']
+        undo: ['\fault power_off region(us-east1)']
+      - misses: Bank write from Europe
+        act: ['\fault restart region(us-east1)', { in: bank, type: ALTER DATABASE app SET PRIMARY REGION "europe-west1", within: 30s }]
+        undo: ['\fault power_off region(us-east1)']
 
   recap: >
     A write waits for a majority of the voters. If they share a region, writes are fast, and stop when that region is lost. If they are spread, the database

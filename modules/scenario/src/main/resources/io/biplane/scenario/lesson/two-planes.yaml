@@ -9,8 +9,6 @@ clusters:
 load:
   app: { virtual_cluster: shop, workload: kv, clients: 3, rate: 20/s, keys: 100 }
 
-horizon: 30m
-
 lesson:
   steps:
     - title: One database, or three?
@@ -41,7 +39,7 @@ lesson:
         - { in: system, type: "SELECT name FROM [SHOW VIRTUAL CLUSTERS]", id: list-in-system }
         - { in: shop, type: "SELECT name FROM [SHOW VIRTUAL CLUSTERS]", id: list-in-shop }
       reveal:
-        - { label: In shop, value: result(list-in-shop), expect: only the system tenant }
+        - { label: In shop, value: result(list-in-shop), expect: "ERROR: only the system tenant" }
         - { label: In system, value: result(list-in-system), expect: blog }
       conclude: >
         The shop's root rules the shop and nothing else. It cannot even learn that the blog exists.
@@ -58,7 +56,7 @@ lesson:
         choices:
           The shop's row: tea
           An empty table: no rows
-          An error, because there is no such table: does not exist
+          An error, because there is no such table: "ERROR: does not exist"
       act:
         - { in: shop, type: "CREATE TABLE orders (id INT PRIMARY KEY, item TEXT)" }
         - { in: shop, type: "INSERT INTO orders VALUES (1, 'tea')" }
@@ -66,8 +64,8 @@ lesson:
         - { in: blog, type: SELECT item FROM orders, id: read-in-blog }
         - { in: shop, type: SELECT item FROM orders, id: read-in-shop }
       reveal:
-        - { label: In system, value: result(read-in-system), expect: does not exist }
-        - { label: In blog, value: result(read-in-blog), expect: does not exist }
+        - { label: In system, value: result(read-in-system), expect: "ERROR: does not exist" }
+        - { label: In blog, value: result(read-in-blog), expect: "ERROR: does not exist" }
         - { label: In shop, value: result(read-in-shop), expect: tea }
       conclude: >
         The error is not "permission denied". In `system` the name `orders` means nothing, because each virtual cluster has its own catalog of tables.
@@ -139,7 +137,7 @@ lesson:
         - { in: shop, type: SHOW CLUSTER SETTING sql.defaults.distsql, id: final }
       reveal:
         - { label: The shop's setting, value: result(final), expect: "on" }
-        - { label: The shop's attempt, value: result(undo), expect: overridden }
+        - { label: The shop's attempt, value: result(undo), expect: "ERROR: overridden" }
       conclude: >
         Control goes one way. The control plane creates, configures and stops data planes. A data plane has its own data, users and settings, and no
         say over anything else.
@@ -170,6 +168,15 @@ lesson:
       The control plane made the virtual cluster and started its SQL servers. The table is the wiki's own affair.
 
       Now stop the service and start it again. Is the table still there? What does that say about where a data plane keeps its data?
+    wrong:
+      - misses: Service mode of wiki
+        act: [{ in: system, type: CREATE VIRTUAL CLUSTER wiki }]
+        undo: [{ in: system, type: DROP VIRTUAL CLUSTER wiki }]
+      - misses: Reading pages in wiki
+        act:
+          - { in: system, type: CREATE VIRTUAL CLUSTER wiki }
+          - { in: system, type: ALTER VIRTUAL CLUSTER wiki START SERVICE SHARED }
+          - { in: system, type: "CREATE TABLE pages (title TEXT PRIMARY KEY)" }
 
   recap: >
     Virtual clusters share nodes and a port, but each has its own tables, users and settings. The control plane creates, configures and stops the data

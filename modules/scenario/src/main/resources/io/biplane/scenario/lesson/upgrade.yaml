@@ -12,8 +12,6 @@ clusters:
 load:
   app: { virtual_cluster: shop, workload: kv, clients: 6, rate: 15/s, read_percent: 50, keys: 100 }
 
-horizon: 30m
-
 lesson:
   steps:
     - title: Three things have a version
@@ -82,7 +80,7 @@ lesson:
         - { in: shop, type: "SET CLUSTER SETTING version = '25.2'", id: too-early }
       reveal:
         - { label: Finalizing the shop, value: outcome(too-early), expect: failed }
-        - { label: The reason, value: result(too-early), expect: has not yet been upgraded }
+        - { label: The reason, value: result(too-early), expect: "ERROR: has not yet been upgraded" }
         - { label: Shop errors during three restarts, value: app.errors, expect: 0 }
       conclude: >
         A data plane stands on the control plane, which the message calls the storage cluster. If the shop went first, you could still roll the
@@ -160,6 +158,14 @@ lesson:
       - { in: shop, type: "SET CLUSTER SETTING version = '25.3'", within: 1m }
     conclude: >
       A majority is enough for a write, but not for finalizing. A single node with the old binary could not read the new formats.
+    wrong:
+      # A line with an id may fail.
+      - misses: Version of system
+        act: [{ in: system, type: "SET CLUSTER SETTING version = '25.3'", id: too-soon }]
+        undo: []
+      - misses: All binaries are 25.3
+        act: ['\fault restart { node: n1, version: "25.3" }', wait: 3s]
+        undo: ['\fault kill n1']
 
   recap: >
     An upgrade has an order: the binaries, the control plane, and then each data plane. The application stays open throughout.

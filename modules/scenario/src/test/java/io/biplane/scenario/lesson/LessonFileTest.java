@@ -38,6 +38,7 @@ class LessonFileTest {
                 task: Try it
                 goals: [{ label: D, value: state(live(n2)), expect: "yes" }]
                 answer: ['\\vc ls']
+                wrong: [{ act: ['\\fault kill n3'], misses: D }]
             """;
 
     private static List<Problem> problems(String text) {
@@ -69,6 +70,9 @@ class LessonFileTest {
             live(n2)         | event(node.booted)  | 21:32 | an event is no state
             state(live(n2))  | nodes_down          | 21:52 | yes
             "['\\vc ls']" | "[{ type: '\\vc ls', id: x }]" | 22:36 | has no 'id'
+            misses: D        | misses: E           | 23:48 | unknown goal 'E'
+            kill n3          | kill n8             | 23:21 | n8
+            "label: D,"      | "during: down(n1), label: D," | 21:23 | 'during' is for metrics
             nodes: 3         | nodes: many         | 2:28  | many
             """)
     void a_mistake_is_reported_at_its_place(String from, String to, String place, String message) {
@@ -94,7 +98,11 @@ class LessonFileTest {
 
     @Test
     void words_fit_only_whole() {
-        assertThat(new Expected.Words("0").fits("10", OptionalDouble.empty())).isFalse();
+        for (String other : List.of("10", "0.5", "1.0", "-0", "0-upgrading")) {
+            assertThat(new Expected.Words("0").fits(other, OptionalDouble.empty()))
+                    .as(other)
+                    .isFalse();
+        }
         assertThat(new Expected.Words("0").fits("0", OptionalDouble.empty())).isTrue();
     }
 
@@ -110,6 +118,9 @@ class LessonFileTest {
             assertThat(copy.expanded()).isEqualTo(file.expanded());
             Lesson.Exercise exercise = copy.lesson().exercise();
             assertThat(exercise.task()).isEqualTo(file.lesson().exercise().task());
+            assertThat(exercise.wrongAnswers())
+                    .hasSizeGreaterThan(1)
+                    .allMatch(wrong -> wrong.misses().isPresent());
             assertThat(exercise.goals())
                     .isNotEmpty()
                     .noneMatch(goal -> goal.otherwise().isEmpty());

@@ -1,7 +1,7 @@
 // Live charts over virtual time. All charts of a card share their time axis, faults and cursor.
 import uPlot from './vendor/uplot.js';
 import { html, useLayoutEffect, useRef, useState } from './lib.js';
-import { refetch, send, store } from './store.js';
+import { isPredicting, refetch, send, store, update } from './store.js';
 import { Card } from './parts.js';
 import { millis, number, short, stepLabel } from './format.js';
 
@@ -83,15 +83,16 @@ const Swatch = ({ index }) => html`<svg width="26" height="8" aria-hidden="true"
 
 /** A line is { name, index, values }, with one value a second. `last` has the labels of the time axis. */
 export function Chart(props) {
-  const { id, title, unit, charts, lines, format } = props;
+  const { id, title, unit, charts, lines } = props;
+  const format = isPredicting() ? () => '?' : props.format;
   const box = useRef();
   const plot = useRef();
   const latest = useRef();
   const [cursor, setCursor] = useState(null);
   latest.current = charts;
-  const shape = JSON.stringify([props.last, lines.map(line => line.index)]);
+  const shape = JSON.stringify([props.last, isPredicting(), lines.map(line => line.index)]);
   useLayoutEffect(() => {
-    const made = plot.current = new uPlot(options(latest, props, setCursor), [[], ...lines.map(() => [])], box.current);
+    const made = plot.current = new uPlot(options(latest, { ...props, format }, setCursor), [[], ...lines.map(() => [])], box.current);
     const sizes = new ResizeObserver(([{ contentRect: { width, height } }]) => made.setSize({ width, height }));
     sizes.observe(box.current);
     return () => {
@@ -130,6 +131,9 @@ export function FaultLanes({ charts }) {
 export const WindowPicker = () => html`<span class="segments small" role="group" aria-label="Time shown">${[120, 600].map(window => html`
   <button aria-pressed=${store.window === window} onClick=${() => refetch({ window })}>${window / 60} min</button>`)}</span>`;
 
+const RegionPicker = () => html`<span id="by-region" class="segments small" role="group" aria-label="Lines">${[true, false].map(byRegion => html`
+  <button aria-pressed=${store.byRegion === byRegion} onClick=${() => update({ byRegion })}>${byRegion ? 'By region' : 'Total'}</button>`)}</span>`;
+
 export const LagChart = ({ charts, streams }) => html`<${Chart} id="lag" title="Replication lag" charts=${charts} last
   format=${value => `${number(value)} s`} lines=${streams.map(({ name, lags }, index) => ({ name, index, values: lags }))} />`;
 
@@ -142,24 +146,24 @@ export function Traffic({ charts, loadIn, streams = [] }) {
   // An administrator's odd statement gets no line beside a load.
   const busy = charts.series.map((series, index) => ({ ...series, index: (index + all - 1) % all }))
     .filter(series => seconds(series) >= (short(series.name) === 'system' && most > 10 ? 4 : 1));
-  const lines = field => busy.map(series => ({ name: series.name, index: series.index, values: series[field] }));
   // Among several virtual clusters, each keeps its colour, and the dashes are the region's.
-  const regional = busy.flatMap(series => series.regions.map(({ name, p99 }, region) => busy.length > 1
-    ? { name: `${series.name} ${name}`, index: [series.index, region], values: p99 }
-    : { name, index: series.index + 1 + region, values: p99 }))
-    .filter(line => line.values.some(value => value !== null));
+  const regional = busy.flatMap(series => series.regions.map((own, region) => busy.length > 1
+    ? { ...own, name: `${series.name} ${own.name}`, index: [series.index, region] }
+    : { ...own, index: series.index + 1 + region }))
+    .filter(series => seconds(series) > 0);
+  const lines = field => (store.byRegion && regional.length > 0 ? regional : busy).map(({ name, index, [field]: values }) => ({ name, index, values }));
   const isIdle = busy.every(series => series.p99.slice(-15).every(value => value === null));
   const start = store.state.operator && loadIn
     && html`<button id="start-load" class="primary" onClick=${() => send(`\\load start ${loadIn}`)}>Start a load in ${loadIn}</button>`;
-  return html`<${Card} title="Client traffic" id="traffic" tools=${html`<span class="toolbar">${busy.length > 0 && isIdle && start}<${WindowPicker} /></span>`}>
+  return html`<${Card} title="Client traffic" id="traffic" tools=${html`<span class="toolbar">${busy.length > 0 && isIdle && start}${regional.length > 0 && html`<${RegionPicker} />`}<${WindowPicker} /></span>`}>
     <${FaultLanes} charts=${charts} />
     <div class="charts">
       <${Chart} id="throughput" title="Throughput" unit="operations/s" charts=${charts} lines=${lines('ok')} format=${number} />
       <${Chart} id="latency" title="p99 latency" unit="log scale" charts=${charts} lines=${lines('p99')} format=${millis} log />
-      ${regional.length > 0 && html`<${Chart} id="regional-latency" title="p99 by region" charts=${charts} lines=${regional} format=${millis} log />`}
       <${Chart} id="errors" title="Errors" unit="per second" charts=${charts} lines=${lines('errors')} format=${number} last=${streams.length === 0} />
       ${streams.length > 0 && html`<${LagChart} charts=${charts} streams=${streams} />`}
       ${busy.length === 0 && html`<div class="no-traffic"><p>No client has sent anything in this time.</p>${start}</div>`}
     </div>
+    ${busy.filter(series => series.error !== null).map(({ name, error }) => html`<p key=${name} class="last-error error hint">Last error in ${name}: ${error}</p>`)}
   <//>`;
 }

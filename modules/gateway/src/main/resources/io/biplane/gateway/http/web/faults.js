@@ -1,7 +1,7 @@
 // The faults that a node, a link or a virtual cluster offers. Each is a line for the prompt.
 import { html, useLayoutEffect, useRef } from './lib.js';
 import { send, store, update } from './store.js';
-import { prefix, stepLabel } from './format.js';
+import { nodeState, prefix, stepLabel } from './format.js';
 
 const fault = (label, step) => ({ label, line: `\\fault ${step}` });
 
@@ -9,7 +9,7 @@ const fault = (label, step) => ({ label, line: `\\fault ${step}` });
 export const offer = (title, note, actions) => update({ menu: { title, note, actions: actions.filter(Boolean) } });
 
 export function offerNode({ name, state, place }) {
-  offer(`Node ${name}`, `${state}, in ${place}`, state === 'down' ? [fault('Restart', `restart ${name}`)] : [
+  offer(`Node ${name}`, `${nodeState(state)}, in ${place}`, state === 'down' ? [fault('Restart', `restart ${name}`)] : [
     fault('Kill', `kill ${name}`),
     fault('Cut the power', `power_off ${name}`),
     fault('Pause the process', `pause ${name}`),
@@ -61,7 +61,7 @@ export function offerVirtualCluster({ name, system, service_mode, servers }, lea
     { label: started ? 'Stop the service' : 'Start the service', line: `\\vc ${started ? 'stop' : 'start'} ${name}` },
     servers.length > 0 && fault('Crash its SQL servers', `crash_sql_server: { node: [${servers.join(', ')}], virtual_cluster: ${name} }`),
     leaseholders.length > 0 && fault('Kill its leaseholders', `kill [${leaseholders.join(', ')}]`),
-    ...(started ? load : []),
+    ...(started ? load : load.slice(1)),
   ]);
 }
 

@@ -2,6 +2,9 @@ export const number = value => value.toLocaleString('en', { maximumFractionDigit
 
 export const millis = value => value >= 1000 ? `${number(value / 1000)} s` : `${number(value)} ms`;
 
+/** A node that is 'unavailable' has a running process, whose liveness record has expired. */
+export const nodeState = state => state === 'unavailable' ? 'running, but not live' : state;
+
 export const count = (value, noun) => `${number(value)} ${noun}${value === 1 ? '' : 's'}`;
 
 /** A name without its cluster: n1 for standby.n1. */

@@ -88,9 +88,9 @@ const Recap = ({ page: { explanation, predictions, exercise } }) => html`
   ${predictions.length > 0 && html`<h3>Your predictions</h3>`}
   <ul id="lesson-recap">${predictions.map(({ question, guess, measured }) => {
     const right = guess !== null && guess === measured;
-    return html`<li class=${right ? 'done' : 'failed'}><i role="img" aria-label=${right ? 'right' : 'wrong'}>${right ? '✓' : '✕'}</i><div>
-      <${Text} of=${question} /> <b><${Text} of=${measured ?? 'None of the choices'} /></b>
-      ${!right && guess !== null && html`<p class="muted">You guessed: <${Text} of=${guess} /></p>`}</div></li>`;
+    return html`<li><p><${Text} of=${question} /></p>
+      ${!right && guess !== null && html`<p class="failed"><i role="img" aria-label="wrong">✕</i> You guessed: <${Text} of=${guess} /></p>`}
+      <p class=${right ? 'done' : null}><i role="img" aria-label=${right ? 'right' : 'the answer'}>${right ? '✓' : '→'}</i> <b><${Text} of=${measured ?? 'None of the choices'} /></b></p></li>`;
   })}</ul>`;
 
 const BODIES = { READING: Reading, RUNNING: Running, RESULT: Result, EXERCISE: Exercise, RECAP: Recap };

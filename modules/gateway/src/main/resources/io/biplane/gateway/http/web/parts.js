@@ -2,7 +2,7 @@
 import { html } from './lib.js';
 import { navigate, refetch, store } from './store.js';
 import { offerLink, offerNode, offerRegion } from './faults.js';
-import { count, millis, number, short } from './format.js';
+import { count, millis, nodeState, number, short } from './format.js';
 
 const SIGNS = { good: '✓', bad: '✕', warn: '!', idle: '–' };
 
@@ -66,9 +66,11 @@ export const Region = ({ name, regions }) => html`<${Target} data-region=${name}
   onClick=${() => offerRegion(regions.find(region => region.name === name), regions.map(region => region.name).filter(other => other !== name))}>${name}<//>`;
 
 function Tile({ node, hasVersion }) {
-  const details = [hasVersion && `v${node.version}`, node.state !== 'down' && count(node.leases, 'lease')];
-  return html`<${Target} class="tile ${toneOf(node.state)}" data-node=${node.name} onClick=${() => offerNode(node)}>
-    <b>${short(node.name)}</b><${Badge} state=${node.state} />
+  const isNotLive = node.state === 'unavailable';
+  const state = isNotLive ? 'not live' : node.state;
+  const details = [isNotLive ? 'running' : hasVersion && `v${node.version}`, node.state !== 'down' && count(node.leases, 'lease')];
+  return html`<${Target} class="tile ${toneOf(state)}" data-node=${node.name} title=${nodeState(node.state)} onClick=${() => offerNode(node)}>
+    <b>${short(node.name)}</b><${Badge} state=${state} />
     <small>${details.filter(Boolean).join(' · ') || count(0, 'lease')}</small>
   <//>`;
 }

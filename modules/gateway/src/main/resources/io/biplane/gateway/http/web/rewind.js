@@ -46,7 +46,7 @@ function Rewind({ state }) {
     <dialog id="rewind-dialog" ref=${dialog} aria-labelledby="rewind-title"><div><form onSubmit=${submit}>
       <h2 id="rewind-title">Rewind</h2>
       <p>Everything after that moment is discarded, and all SQL connections are closed.
-        Time will be ${state.paused ? 'paused' : 'running'}, as it is now.</p>
+        Time will be ${state.paused ? 'paused' : 'running'}, as it is now${state.extras.lesson && ', except among the steps of the lesson'}.</p>
       <label>Go back to second <input id="rewind-target" ref=${input} type="number" min="0" step="any" required />
         <span class="muted">of ${state.time.toFixed(1)}</span></label>
       <p id="rewind-status" role="status">${isSent ? html`<${Progress} percent=${state.extras.rewind ?? 0} />` : failure}</p>

@@ -13,6 +13,8 @@ export const store = {
   routine: false,
   /** Seconds that the charts show. */
   window: 120,
+  /** Whether the charts have a line per region, if there are several. */
+  byRegion: true,
   /** Lines sent from this page, and the console's answers, oldest first. */
   transcript: [],
   outputOpen: false,
@@ -25,6 +27,11 @@ let cursor = { epoch: '', after: 0, answer: 0 };
 let request = 0;
 let timer;
 let isRenderDue = false;
+
+/** Whether a lesson waits for a prediction, which the figures in charts would give away. */
+export const isPredicting = () => store.state?.extras?.lesson?.phase === 'READING' && store.state.extras.lesson.prediction !== null;
+
+export const figure = text => isPredicting() ? '?' : text;
 
 export const subscribe = listener => listeners.push(listener);
 
@@ -101,7 +108,7 @@ export async function post(name, body = '') {
 
 /** Types a line at the session's prompt. `echo` is what the transcript shows of it. */
 export async function send(line, echo = `biplane> ${line}`) {
-  const sent = { echo, text: line };
+  const sent = { echo, text: line, time: store.state.time };
   update({ transcript: [...store.transcript, sent] });
   try {
     sent.line = (await post('console', line)).line;

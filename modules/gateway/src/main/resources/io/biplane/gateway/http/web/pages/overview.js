@@ -27,7 +27,7 @@ function Links({ network }) {
 }
 
 /** `brief` leaves room for a second cluster, and `briefPlanes` for the nodes. */
-function Cluster({ cluster: { name, virtualized, planes, nodes, network }, brief, briefPlanes = brief }) {
+function Cluster({ cluster: { name, virtualized, balancer, planes, nodes, network }, brief, briefPlanes = brief }) {
   const [system, ...data] = planes;
   const heading = brief ? 'unseen' : null;
   return html`<section class="card cluster ${brief ? 'brief' : ''}" data-cluster=${name}>
@@ -39,6 +39,7 @@ function Cluster({ cluster: { name, virtualized, planes, nodes, network }, brief
     <div class="layer control">
       <h3 class=${heading}>${virtualized ? 'Control plane' : 'One plane, not virtualized'}</h3>
       ${system && html`<${Plane} plane=${system} brief=${briefPlanes} />`}
+      ${balancer !== null && nodes.some(node => node.state !== 'down') && html`<p class="warning balancer">${balancer[0].toUpperCase()}${balancer.slice(1)}.</p>`}
       <${NodeTiles} nodes=${nodes} />
       ${nodes.length > 1 && html`<${Links} network=${network} />`}
     </div>
@@ -76,6 +77,6 @@ export function Metrics({ data: { plane, charts }, state }) {
       <${ActiveFaults} faults=${charts.faults} />
       ${state.admin && html`<${Events} />`}
     </div>
-    <${Traffic} charts=${charts} loadIn=${plane.info.system && state.default_target?.startsWith(prefix(plane.info.name)) ? state.default_target : plane.info.name} />
+    <${Traffic} charts=${charts} loadIn=${plane.info.system && state.names.includes(state.default_target) && state.default_target.startsWith(prefix(plane.info.name)) ? state.default_target : plane.info.name} />
   </div>`;
 }

@@ -3,15 +3,16 @@ import { html } from '../lib.js';
 import { Badge, Card, Matrix, RangeStats, Region, regionsOf, Table, Target } from '../parts.js';
 import { FaultLanes, LagChart, WindowPicker } from '../charts.js';
 import { ActiveFaults, offerNode, offerVirtualCluster } from '../faults.js';
+import { figure } from '../store.js';
 import { StreamStatus } from '../streams.js';
-import { number, short } from '../format.js';
+import { nodeState, number, short } from '../format.js';
 
 export const Nodes = ({ data: { nodes, range_states } }) => html`
   <${RangeStats} states=${range_states}
     before=${[['Live nodes', `${nodes.filter(node => node.state === 'live').length} of ${nodes.length}`]]} />
   <${Card} title="Nodes"><${Table} id="nodes" rows=${nodes} rowKey=${node => node.name} columns=${[
     ['Node', node => html`<${Target} data-node=${node.name} onClick=${() => offerNode(node)}>${node.name}<//>`],
-    ['State', node => html`<${Badge} state=${node.state} />`],
+    ['State', node => html`<${Badge} state=${nodeState(node.state)} />`],
     ...(regionsOf(nodes).length > 1 ? [['Region', node => html`<${Region} name=${node.region} regions=${regionsOf(nodes)} />`]] : []),
     ['Zone', node => node.place],
     ['Release', node => node.version],
@@ -78,7 +79,7 @@ export const Replication = ({ data: { streams, range_states, charts } }) => html
       empty="No virtual cluster is replicated into this cluster. A stream is listed on its standby." columns=${[
         ['Virtual cluster', stream => html`<b>${stream.name}</b>`],
         ['Status', stream => html`<${StreamStatus} stream=${stream} />`],
-        ['Lag', stream => stream.lag === null ? '–' : `${number(stream.lag)} s`, 'number'],
+        ['Lag', stream => stream.lag === null ? '–' : figure(`${number(stream.lag)} s`), 'number'],
       ]} />
     ${streams.length > 0 && html`<${FaultLanes} charts=${charts} /><${LagChart} charts=${charts} streams=${streams} />`}
   <//>`;
