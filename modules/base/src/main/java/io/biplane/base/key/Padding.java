@@ -22,6 +22,9 @@ public final class Padding {
     private static final byte[] MARK =
             "\377\0\2declared size".getBytes(StandardCharsets.ISO_8859_1);
 
+    /** The keys of tables begin no lower. An addressing record may end in a key of padding. */
+    private static final int TABLES_FIRST_BYTE = 0x80;
+
     private static final int SUFFIX_BYTES = MARK.length + Integer.BYTES;
     private static final int NUMBER_BITS = 20;
 
@@ -36,7 +39,8 @@ public final class Padding {
 
     public static boolean isKey(Key key) {
         int from = key.length() - SUFFIX_BYTES;
-        return from >= 0
+        return from > 0
+                && (key.bytes()[0] & 0xff) >= TABLES_FIRST_BYTE
                 && key.bytes()[from] == MARK[0]
                 && Arrays.equals(key.bytes(), from, from + MARK.length, MARK, 0, MARK.length);
     }

@@ -94,6 +94,16 @@ final class Truncation {
                 : Math.min(KEPT_BY_FOLLOWER, PATIENCE * (appliedIndex - cutAtIndex));
     }
 
+    /** Such a follower answers only when its disk has the next entry, which can take a while. */
+    private boolean isWritingLargeEntries(RaftStatus.Follower follower) {
+        return bytesSinceCut >= DeclaredLength.BYTES_MAX
+                && group.state().stream()
+                        .flatMap(state -> state.descriptor().replicas().stream())
+                        .anyMatch(replica -> replica.replicaId() == follower.replica().value()
+                                && context.isLive(replica.node())
+                                && context.isConnected(replica.node()));
+    }
+
     private long neededFrom(long appliedIndex) {
         if (!group.core().isLeader()) {
             boolean keepsNone = Buggify.at(BuggifyPoint.LOG_CUT_EARLY);
@@ -108,7 +118,7 @@ final class Truncation {
                 needed = Math.min(needed, follower.snapshotIndex());
                 continue;
             }
-            boolean isWorthWaiting = follower.isActive()
+            boolean isWorthWaiting = (follower.isActive() || isWritingLargeEntries(follower))
                     && appliedIndex - follower.matchIndex() < (long) PATIENCE * ENTRIES;
             if (isWorthWaiting) {
                 needed = Math.min(needed, follower.matchIndex());

@@ -35,6 +35,12 @@ final class StoreRebalancer implements StoreQueue {
     /** Source: CockroachDB's scanner waits no longer between two ranges. */
     private static final long INTERVAL_NANOS = 1_000_000_000L;
 
+    /**
+     * A range with padding stands for dozens. It is not moved for an imbalance that a job causes
+     * while it splits and scatters its empty ranges. Our choice: longer than that takes.
+     */
+    private static final long PADDED_DELAY_NANOS = 120 * INTERVAL_NANOS;
+
     private final StoreSetup setup;
     private final Replicas replicas;
     private final Allocation allocation;
@@ -48,6 +54,9 @@ final class StoreRebalancer implements StoreQueue {
 
     /** The inputs of the last search that found no move. It is not repeated while they hold. */
     private Optional<Inputs> balanced = Optional.empty();
+
+    /** Since when each search has found a move of a range with padding. */
+    private long unevenSinceNanos = Long.MAX_VALUE;
 
     private record Inputs(
             SpanConfigs configs, StorePool pool, double threshold, long servedVersion) {}
@@ -128,6 +137,8 @@ final class StoreRebalancer implements StoreQueue {
             return;
         }
         balanced = Optional.of(inputs);
+        long sinceNanos = Math.min(unevenSinceNanos, nowNanos);
+        unevenSinceNanos = Long.MAX_VALUE;
         for (RangeDescriptor range : replicas.served()) {
             if (allocation.isPinned(range)
                     || inputs.configs().firstBorder(range.span()).isPresent()) {
@@ -142,6 +153,12 @@ final class StoreRebalancer implements StoreQueue {
             Optional<ReplicaChange> move = allocator.rebalance(inputs.threshold());
             if (move.isPresent()) {
                 balanced = Optional.empty();
+                if (setup.engine().firstPadding(range.span()).isPresent()) {
+                    unevenSinceNanos = sinceNanos;
+                    if (nowNanos - sinceNanos < PADDED_DELAY_NANOS) {
+                        continue;
+                    }
+                }
                 if (!byLoad.places(range)
                         && replicateQueue.offer(range.id(), move.get(), nowNanos)) {
                     return;

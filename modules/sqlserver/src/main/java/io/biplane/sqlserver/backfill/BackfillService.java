@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.backfill;
 
+import io.biplane.base.async.Problem;
 import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
@@ -64,9 +65,10 @@ public final class BackfillService implements RpcService {
 
     @Override
     public Handler open(ControlContext context) {
+        Writer writer = new Writer(context);
         return request -> request.equals(JobNodes.PING)
                 ? Promise.ready(JobNodes.PING)
-                : new Call(context, BackfillTask.read(new ByteReader(request.array())))
+                : new Call(context, writer, BackfillTask.read(new ByteReader(request.array())))
                         .run()
                         .map(done -> Bytes.wrap(done.write().toBytes()))
                         .recover(
@@ -74,15 +76,39 @@ public final class BackfillService implements RpcService {
                                 error -> Promise.failed(SchemaChangeJob.withDetail(error)));
     }
 
+    /**
+     * Writes one pair of padding at a time, which leaves the disks room for heartbeats. Source:
+     * {@code kv.bulk_io_write.concurrent_addsstable_requests}.
+     */
+    private static final class Writer {
+        private final ControlContext context;
+        private Promise<Unit> turn = Promise.done();
+
+        Writer(ControlContext context) {
+            this.context = context;
+        }
+
+        Promise<Unit> put(ScanPage.Pair pair) {
+            Promise<Unit> written = turn.andThen(() -> Transactions.run(context.kv(), transaction -> {
+                transaction.put(pair.key(), pair.value());
+                return Promise.done();
+            }));
+            turn = written.recover(Problem.class, _ -> Promise.done());
+            return written;
+        }
+    }
+
     private final class Call implements ChunkHost {
         private final ControlContext context;
+        private final Writer writer;
         private final BackfillTask task;
         private final BackfillChunks chunks;
         private final List<PaddingCopy> copies;
         private int steps;
         private long bytes;
 
-        Call(ControlContext context, BackfillTask task) {
+        Call(ControlContext context, Writer writer, BackfillTask task) {
+            this.writer = writer;
             this.context = context;
             this.task = task;
             StoredTable table =
@@ -110,7 +136,7 @@ public final class BackfillService implements RpcService {
                 if (next.isEmpty()) {
                     copies.forEach(copy -> copy.flush().ifPresent(writes::add));
                 }
-                return Async.each(writes, this::put)
+                return Async.each(writes, writer::put)
                         .map(_ -> next.isPresent()
                                 ? Async.again(next.get())
                                 : Async.end(page.covered().end()));
@@ -123,13 +149,6 @@ public final class BackfillService implements RpcService {
             if (task.isBackfill() && chunks.backfill().rewritesRows()) {
                 writes.add(new ScanPage.Pair(padding.key(), padding.value().orElseThrow()));
             }
-        }
-
-        private Promise<?> put(ScanPage.Pair pair) {
-            return Transactions.run(context.kv(), transaction -> {
-                transaction.put(pair.key(), pair.value());
-                return Promise.done();
-            });
         }
 
         /** Returns the key up to which it has come. */
