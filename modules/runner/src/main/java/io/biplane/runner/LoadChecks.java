@@ -111,6 +111,9 @@ public final class LoadChecks {
     }
 
     private static Finding noLostWrites(LoadSpec load, List<HistoryEvent> events) {
+        if (load.workload() instanceof WorkloadSpec.Sql) {
+            return Finding.unknown("only the run can check the writes of SQL scripts");
+        }
         return load.workload().kind() == WorkloadSpec.Kind.BANK
                 ? HistoryChecks.noLostTransfers(
                         events,

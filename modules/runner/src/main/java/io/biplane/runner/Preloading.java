@@ -1,5 +1,19 @@
 package io.biplane.runner;
 
+import io.biplane.testbed.cluster.StoredTables;
+import io.biplane.testbed.backup.TablePadding;
+import io.biplane.testbed.backup.RangeSpread;
+import io.biplane.testbed.backup.PreloadedRows;
+import io.biplane.sql.catalog.TableDescriptor;
+import io.biplane.sql.catalog.StoredTable;
+import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.ast.ObjectType;
+import io.biplane.kv.keys.TenantKeys;
+import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.base.id.TenantId;
+import java.util.Comparator;
+import java.util.TreeMap;
+import java.util.Map;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.recovery.format.Manifest;
 import io.biplane.runner.sql.SqlSetUp;
@@ -50,8 +64,14 @@ final class Preloading {
     private final Simulation simulation;
     private final List<Preload> preloads = new ArrayList<>();
 
+    /** By virtual cluster, of those whose {@code data} names no tables. */
+    private final Map<String, PreloadedTable> created = new TreeMap<>();
+
+    /** By virtual cluster, once the set-up has run. */
+    private final Map<String, PreloadedRows> rows = new TreeMap<>();
+
     /** @param virtualCluster its full name */
-    private record Preload(String virtualCluster, PreloadSpec spec, PreloadedTable table) {}
+    private record Preload(String virtualCluster, PreloadSpec spec) {}
 
     /** Makes all disks large enough for several copies of all preloaded data. */
     private void growDisks() {
@@ -69,28 +89,29 @@ final class Preloading {
         for (ClusterSpec cluster : scenario.clusters()) {
             for (VirtualClusterSpec each : cluster.virtualClusters()) {
                 String name = scenario.fullName(cluster, each.name());
+                each.preload().ifPresent(spec -> preloads.add(new Preload(name, spec)));
                 each.preload()
-                        .ifPresent(spec -> preloads.add(new Preload(
+                        .filter(spec -> spec.tables().isEmpty())
+                        .ifPresent(spec -> created.put(
                                 name,
-                                spec,
                                 new PreloadedTable(
                                         clusters.of(name),
                                         clusters.addressOf(name),
                                         each.name() + "_data",
                                         spec.rowCount(),
-                                        spec.rowBytes()))));
+                                        spec.rowBytes())));
             }
         }
-        for (Preload preload : preloads) {
-            if (isUsedBySetUp(preload)) {
+        for (PreloadedTable table : created.values()) {
+            if (isUsedBySetUp(table)) {
                 awaitSettled();
-                preload.table().storeShortRows();
+                table.storeShortRows();
             }
         }
     }
 
-    private boolean isUsedBySetUp(Preload preload) {
-        String table = preload.table().name().toLowerCase(Locale.ROOT);
+    private boolean isUsedBySetUp(PreloadedTable preloaded) {
+        String table = preloaded.name().toLowerCase(Locale.ROOT);
         return scenario.setUp().stream()
                 .flatMap(file -> file.statements().stream())
                 .anyMatch(statement -> statement.text().toLowerCase(Locale.ROOT).contains(table));
@@ -99,14 +120,96 @@ final class Preloading {
     /** Follows the files of {@code setup}; drives the simulation. */
     void afterSetUp() {
         for (Preload preload : preloads) {
-            preload.table().keepRanges(preload.spec().ranges());
-            preload.table().prepare();
+            PreloadedTable table = created.get(preload.virtualCluster());
+            if (table == null) {
+                // An unknown table is reported before the wait for the zones.
+                tablesOf(preload);
+            } else {
+                table.keepRanges(preload.spec().ranges());
+                table.prepare();
+                rows.put(preload.virtualCluster(), table.rows());
+            }
         }
+    }
+
+    /** Splits and places the ranges of the data, once the zones are obeyed; drives the simulation. */
+    void spread() {
+        for (Preload preload : preloads) {
+            SimCluster cluster = clusters.of(preload.virtualCluster());
+            PreloadedRows own = rows.get(preload.virtualCluster());
+            if (own == null) {
+                rows.put(preload.virtualCluster(), pad(cluster, preload));
+            } else {
+                spread(cluster, own.rows());
+            }
+        }
+    }
+
+    /** Three nodes have all replicas anyway. */
+    private static void spread(SimCluster cluster, List<Version> rows) {
+        if (cluster.nodes().size() > RangeDescriptor.VOTERS_MIN) {
+            RangeSpread.run(cluster, List.of(), PreloadedRows.firstKeys(cluster, rows));
+        }
+    }
+
+    private PreloadedRows pad(SimCluster cluster, Preload preload) {
+        double rangeBytes = (double) preload.spec().bytes() / preload.spec().ranges();
+        List<TablePadding> all = tablesOf(preload).entrySet().stream()
+                .map(table -> new TablePadding(
+                        cluster.storedTables(), table.getKey(), table.getValue(), rangeBytes))
+                .toList();
+        RangeSpread.run(
+                cluster,
+                all.stream().flatMap(table -> table.splits().stream()).toList(),
+                all.stream().flatMap(table -> table.firstKeys().stream()).toList());
+        return new PreloadedRows(
+                cluster,
+                tenantOf(preload),
+                all.stream().flatMap(table -> table.pairs().stream()).toList());
+    }
+
+    private TenantId tenantOf(Preload preload) {
+        String name = preload.virtualCluster();
+        return clusters.of(name).storedTables().tenantOf(clusters.addressOf(name)).orElseThrow();
+    }
+
+    /** The sizes of the tables that {@code data} names, in key order. */
+    private Map<StoredTable, Long> tablesOf(Preload preload) {
+        TenantId tenant = tenantOf(preload);
+        CatalogSnapshot catalog =
+                clusters.of(preload.virtualCluster()).storedTables().catalogOf(tenant);
+        List<TableDescriptor> tables = catalog.tables().stream()
+                .filter(table -> table.info().type() == ObjectType.TABLE)
+                .toList();
+        Map<StoredTable, Long> sizes =
+                new TreeMap<>(Comparator.comparing(table -> table.descriptor().id()));
+        for (PreloadSpec.TableSize size : preload.spec().tables()) {
+            List<TableDescriptor> named = tables.stream()
+                    .filter(table -> StoredTables.names(catalog.qualifiedName(table))
+                            .contains(size.name()))
+                    .toList();
+            String subject = size.position() + ": 'data' names '" + size.name() + "', ";
+            if (named.size() != 1) {
+                List<String> valid = (named.isEmpty() ? tables : named).stream()
+                        .map(table -> StoredTables.names(catalog.qualifiedName(table)).getLast())
+                        .toList();
+                throw new SetUpFailed(subject
+                        + (named.isEmpty() ? "which 'setup' has not created" : "which is ambiguous")
+                        + (valid.isEmpty()
+                                ? "; there are no tables. Create it, or write a size such as data: 2TB"
+                                : "; write one of " + String.join(", ", valid)));
+            }
+            StoredTable table = new StoredTable(TenantKeys.prefix(tenant), named.getFirst());
+            if (sizes.put(table, size.bytes()) != null) {
+                throw new SetUpFailed(subject + "which has a size already; keep one of its names");
+            }
+        }
+        return sizes;
     }
 
     private void awaitSettled() {
         await(
-                () -> clusters.all().stream().allMatch(PreloadedTable::isSettled),
+                () -> clusters.all().stream().allMatch(PreloadedRows::isSettled),
                 "replicas were still moving");
     }
 
@@ -128,7 +231,7 @@ final class Preloading {
                                                                         + scenario.fullName(
                                                                                 cluster,
                                                                                 each.name())
-                                                                        + " lie in " + spec.ranges()
+                                                                        + " lie in " + (spec.tables().isEmpty() ? "" : "about ") + spec.ranges()
                                                                         + " ranges of "
                                                                         + Sizes.print((double)
                                                                                         spec.bytes()
@@ -161,31 +264,34 @@ final class Preloading {
                         .end(true)));
             });
         }
-        awaitSettled();
-        for (Preload preload : preloads) {
-            store(clusters.of(preload.virtualCluster()), preload.table().rows(), streams);
-        }
         for (StreamSpec stream : complete) {
-            Leg leg = streams.leg(stream.name()).orElseThrow();
-            tablesOf(stream.from())
-                    .forEach(table -> store(
-                            clusters.of(stream.to()),
-                            table.rowsIn(leg.plan().destination()),
-                            streams));
+            spread(clusters.of(stream.to()), standbyRows(stream, streams));
         }
+        awaitSettled();
+        rows.values().forEach(own -> store(own.cluster(), own.rows(), streams));
+        complete.forEach(
+                stream -> store(clusters.of(stream.to()), standbyRows(stream, streams), streams));
         checks.forEach(Runnable::run);
     }
 
+    private List<Version> standbyRows(StreamSpec stream, StreamWatch streams) {
+        TenantId standby = streams.leg(stream.name()).orElseThrow().plan().destination();
+        return rowsOf(stream.from()).stream()
+                .flatMap(own -> own.rowsIn(standby).stream())
+                .sorted(Comparator.comparing(Version::key))
+                .toList();
+    }
+
     private static void store(SimCluster cluster, List<Version> rows, StreamWatch streams) {
-        PreloadedTable.store(cluster, rows);
+        PreloadedRows.store(cluster, rows);
         streams.preloaded(cluster, rows);
     }
 
     /** Without virtualization, that is all tables of the cluster. */
-    private List<PreloadedTable> tablesOf(String virtualCluster) {
-        return preloads.stream()
-                .filter(preload -> clusters.areSame(preload.virtualCluster(), virtualCluster))
-                .map(Preload::table)
+    private List<PreloadedRows> rowsOf(String virtualCluster) {
+        return rows.entrySet().stream()
+                .filter(own -> clusters.areSame(own.getKey(), virtualCluster))
+                .map(Map.Entry::getValue)
                 .toList();
     }
 
@@ -200,7 +306,7 @@ final class Preloading {
                 .filter(path -> path.endsWith("/BACKUP_MANIFEST") && !before.contains(path))
                 .findFirst()
                 .orElseThrow();
-        return tablesOf(virtualCluster).stream()
+        return rowsOf(virtualCluster).stream()
                 .map(table -> table.addToBackup(manifest))
                 .toList()
                 .getLast();

@@ -96,7 +96,8 @@ public final class Translation {
                         arrivals.rampNanos(),
                         selection(arrivals),
                         load.workload().isOwn()),
-                load.timeoutNanos());
+                load.timeoutNanos(),
+                load.lifetime().map(age -> new LoadConfig.Lifetime(age.maxNanos(), age.jitterNanos())));
     }
 
     /** For people clients and operations count from 1. */
@@ -318,7 +319,7 @@ public final class Translation {
                     splitSpans(scenario, scenario.fullName(spec, virtualCluster.name())),
                     Optional.of(virtualCluster.version()),
                     assignments(virtualCluster.settings()),
-                    virtualCluster.preload().map(PreloadSpec::ranges).orElse(0)));
+                    virtualCluster.preload().filter(data -> data.tables().isEmpty()).map(PreloadSpec::ranges).orElse(0)));
         }
         EngineKind engine = spec.storage().engine() == StorageSpec.Engine.HEAP
                 ? EngineKind.HEAP

@@ -1,5 +1,6 @@
 package io.biplane.runner;
 
+import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.explain.cause.Explainer;
 import io.biplane.kernel.sim.Simulation;
@@ -536,7 +537,10 @@ final class VariantOutcome {
             return Finding.unknown(lost.get().detail());
         }
         return lost.filter(_ -> check.kind() == Check.Kind.NO_LOST_WRITES && !check.isDefault())
-                .orElseGet(() -> LoadChecks.ofServed(check, load, history));
+                .orElseGet(() -> check.kind() == Check.Kind.NO_LOST_WRITES
+                                && load.workload() instanceof WorkloadSpec.Sql
+                        ? loads.commits().check(load.name())
+                        : LoadChecks.ofServed(check, load, history));
     }
 
     /**

@@ -189,6 +189,9 @@ final class World {
                 this::isSecure,
                 streams.listener(listener));
         scenario.loads().forEach(load -> loads.add(Translation.load(load)));
+        scenario.loads().stream()
+                .filter(LoadSpec::writesBySql)
+                .forEach(load -> loads.commits().watch(load.name()));
         this.invariants = new SqlInvariants(scenario, clusters, simulation, loads);
         this.inventory = new Inventory(scenario, clusters);
     }
@@ -220,6 +223,7 @@ final class World {
                             clusters.all().get(i))
                     .ifPresent(setUpRemarks::add);
         }
+        preloading.spread();
         streams.setUp();
         preloading.fill(streams.watch(), restores);
     }

@@ -1,5 +1,9 @@
 package io.biplane.runner;
 
+import io.biplane.runner.api.Canary;
+import io.biplane.runner.canary.Planting;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
@@ -27,6 +31,50 @@ class DeclaredSizesTest {
                 Driver.TO_HORIZON);
         assertThat(result.verdict()).as("%s", result.findings()).isEqualTo(RunVerdict.PASSED);
         return result;
+    }
+
+    /** A run of one SQL load on the table d.t, which must fail. */
+    private static String failure(String cluster, String rest, Driver driver) throws Exception {
+        String text = "scenario: sizes\nclusters: { e: { storage: heap, " + cluster + " } }\n" + rest + """
+
+                setup: s.sql
+                files:
+                  s.sql: CREATE DATABASE d; CREATE TABLE t (k SERIAL PRIMARY KEY)
+                  add.sql: INSERT INTO t DEFAULT VALUES;
+                load: { app: { workload: sql, database: d, clients: 1, rate: 4/s, scripts: { add.sql: 1 } } }
+                """;
+        VariantResult result =
+                ScenarioRuns.driven(ScenarioFile.parse("test.yaml", text, Overrides.NONE), 1, driver);
+        assertThat(result.verdict()).isNotEqualTo(RunVerdict.PASSED);
+        return result.findings().toString();
+    }
+
+    /** A range has a replica on one of each region's three nodes. */
+    @Test
+    void when_twoNodesOfDifferentRegionsDie_then_aNinthOfTheTableIsLost() throws Exception {
+        String findings = failure(
+                "nodes: 9, regions: [a, b, c], virtual_clusters: { main: { data: { d.t: 4.8GB } } }",
+                "timeline: [{ at: 1s, wipe: [n4, n8] }]\nhorizon: 3s",
+                Driver.TO_HORIZON);
+
+        Matcher lost = Pattern.compile("with ([0-9.]+) MB of main.t").matcher(findings);
+        assertThat(lost.find()).as(findings).isTrue();
+        assertThat(Double.parseDouble(lost.group(1))).isCloseTo(4800 / 9.0, withinPercentage(20));
+    }
+
+    @Test
+    void when_dataNamesAnUnknownTable_then_theValidNamesAreListed() throws Exception {
+        assertThat(failure(
+                        "nodes: 1, virtual_clusters: { main: { data: { d.u: 1GB } } }",
+                        "horizon: 1s",
+                        Driver.TO_HORIZON))
+                .contains("test.yaml:2:", "'data' names 'd.u'", "write one of d.public.t");
+    }
+
+    @Test
+    void when_aCommitOfASqlLoadIsInNoStore_then_itsDefaultCheckFails() throws Exception {
+        assertThat(failure("nodes: 1", "horizon: 1s", new Planting(Canary.HISTORY)))
+                .contains("no_lost_writes(app)", "a committed write to t@t_pkey is lost");
     }
 
     private static double seconds(VariantResult result, String step) {
@@ -71,7 +119,7 @@ class DeclaredSizesTest {
 
         assertThat(seconds(result, "save")).isCloseTo(2e9 / (80 * MIB), withinPercentage(20));
         assertThat(seconds(result, "back")).isCloseTo(2 * 2e9 / (125 * MIB), withinPercentage(20));
-        assertThat(seconds(result, "index")).isCloseTo(2e9 / (125 * MIB), withinPercentage(20));
+        assertThat(seconds(result, "index")).isCloseTo(2e9 / 3 / (125 * MIB), withinPercentage(20));
     }
 
     /** One node encodes 500 MB/s, so the coordinator alone would need 16 s for each job. */

@@ -1,5 +1,7 @@
 package io.biplane.cli.fuzz;
 
+import io.biplane.scenario.language.types.Sizes;
+import io.biplane.scenario.language.grammar.DataShape;
 import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.base.random.SimRandom;
 import io.biplane.scenario.expect.Bound;
@@ -207,6 +209,9 @@ final class ScenarioDraw {
     private Tree value(Shape<?> shape) {
         if (shape instanceof ScalarType<?> type) {
             return scalar(words.draw(type));
+        }
+        if (shape instanceof DataShape) {
+            return value(Sizes.DATA);
         }
         if (shape instanceof Cell) {
             return value(Names.TEXT);

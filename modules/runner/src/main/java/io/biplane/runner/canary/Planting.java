@@ -1,5 +1,6 @@
 package io.biplane.runner.canary;
 
+import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kv.api.RangeDescriptor;
@@ -55,7 +56,7 @@ public record Planting(Canary canary) implements Driver {
                 .flatMap(check -> check.load().stream())
                 .toList();
         return scenario.loads().stream()
-                .filter(load -> !isKnown(load) && !read.contains(load.name()))
+                .filter(load -> load.workload().kind() == WorkloadSpec.Kind.OWN && !read.contains(load.name()))
                 .map(LoadSpec::name)
                 .toList();
     }
@@ -70,7 +71,7 @@ public record Planting(Canary canary) implements Driver {
     }
 
     private static boolean isKnown(LoadSpec load) {
-        return !load.workload().isOwn();
+        return !load.workload().isOwn() || load.writesBySql();
     }
 
     @Override
@@ -121,6 +122,7 @@ public record Planting(Canary canary) implements Driver {
                 List<Object> told = List.of(append, List.of("r", KEY, List.of()));
                 add(run, process, load, "txn", asked, told);
             }
+            case SQL -> run.loads().commits().plant(load.name(), run.clusters().of(run.loads().load(load.name()).virtualCluster()));
             case OWN -> throw new InvariantViolation("nobody knows what to add to " + load.name());
         }
     }

@@ -1,5 +1,6 @@
 package io.biplane.scenario.model;
 
+import io.biplane.scenario.script.SqlStatement;
 import io.biplane.scenario.source.SourcePosition;
 
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param clients connections; client names are {@code <load>-1} and up
  * @param arrivals when operations are due
  * @param timeoutNanos after which a client gives an operation up as unknown
+ * @param lifetime of a connection; empty if a client keeps it
  * @param sloNanos the latency objective
  * @param hasDefaultChecks whether it gets its workload's safety checks if no check names it
  * @param position of the name
@@ -28,11 +30,23 @@ public record LoadSpec(
         int clients,
         Arrivals arrivals,
         long timeoutNanos,
+        Optional<Lifetime> lifetime,
         Optional<Long> sloNanos,
         boolean hasDefaultChecks,
         SourcePosition position) {
+    /** A connection is replaced at an age of {@code maxNanos}, less up to {@code jitterNanos}. */
+    public record Lifetime(long maxNanos, long jitterNanos) {}
+
     public LoadSpec {
         regions = List.copyOf(regions);
+    }
+
+    /** Whether it runs SQL scripts, of which one can write. */
+    public boolean writesBySql() {
+        return workload instanceof WorkloadSpec.Sql sql
+                && sql.scripts().stream()
+                        .flatMap(each -> each.script().sends())
+                        .anyMatch(send -> send.statement().kind() == SqlStatement.Kind.WRITE);
     }
 
     /** The region of a client, 0 and up. */

@@ -1,5 +1,7 @@
 package io.biplane.scenario.model;
 
+import io.biplane.scenario.source.SourcePosition;
+import java.util.List;
 import io.biplane.base.codec.DeclaredLength;
 
 import org.jspecify.annotations.NullMarked;
@@ -7,13 +9,17 @@ import org.jspecify.annotations.NullMarked;
 import java.util.Optional;
 
 /**
- * The data that a virtual cluster has at the start: one table of large rows with declared lengths.
+ * The data that a virtual cluster has at the start, with declared lengths.
  *
- * @param ranges of the table, 1 to {@link #RANGES_MAX}
+ * @param tables of the set-up that get padding; if none, one table of large rows is created
+ * @param ranges of all data, 1 to {@link #RANGES_MAX}
  * @param fullBackup the collection that has a full backup of the virtual cluster at the start
  */
 @NullMarked
-public record PreloadSpec(long bytes, int ranges, Optional<String> fullBackup) {
+public record PreloadSpec(long bytes, List<TableSize> tables, int ranges, Optional<String> fullBackup) {
+    /** @param name as written, perhaps with its database and schema */
+    public record TableSize(String name, long bytes, SourcePosition position) {}
+
     /** Each range costs the simulation events in every second. */
     public static final int RANGES_MAX = 64;
 
@@ -30,11 +36,11 @@ public record PreloadSpec(long bytes, int ranges, Optional<String> fullBackup) {
      * Ranges are half full, as after a split, until there are eight per node or {@code rangesMin}.
      */
     public static PreloadSpec of(
-            long bytes, int rangesMin, int nodes, Optional<String> fullBackup) {
+            long bytes, List<TableSize> tables, int rangesMin, int nodes, Optional<String> fullBackup) {
         long wanted =
                 Math.min(Math.ceilDiv(2 * bytes, RANGE_BYTES_MAX), (long) RANGES_PER_NODE * nodes);
         return new PreloadSpec(
-                bytes, Math.clamp(Math.max(rangesMin, wanted), 1, RANGES_MAX), fullBackup);
+                bytes, tables, Math.clamp(Math.max(rangesMin, wanted), 1, RANGES_MAX), fullBackup);
     }
 
     /** The same number in each range. */

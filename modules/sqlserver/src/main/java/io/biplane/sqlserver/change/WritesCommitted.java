@@ -1,5 +1,7 @@
 package io.biplane.sqlserver.change;
 
+import io.biplane.base.key.Key;
+import java.util.SortedMap;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kernel.trace.Measurement;
 
@@ -10,6 +12,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param client the name that the session's client gave
  * @param at the time of the versions that it wrote
+ * @param keys that it wrote, each with whether it was deleted
  */
 @NullMarked
-public record WritesCommitted(String client, Timestamp at) implements Measurement {}
+public record WritesCommitted(String client, Timestamp at, SortedMap<Key, Boolean> keys) implements Measurement {}

@@ -129,7 +129,7 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
         kv.onSend(batch -> latest.ifPresent(
                 statement -> services().reached(SqlStage.BATCH, batch, statement)));
         if (services().isMeasuring()) {
-            kv.onCommitted(at -> services().measured(new WritesCommitted(client.name(), at)));
+            kv.onCommitted((at, keys) -> services().measured(new WritesCommitted(client.name(), at, keys)));
         }
         this.flows = new FlowGateway(
                 setup.flows(),

@@ -1,5 +1,8 @@
 package io.biplane.sqlserver.transaction;
 
+import java.util.function.BiConsumer;
+import java.util.Optional;
+import java.util.SortedMap;
 import akka.actor.typed.ActorRef;
 
 import io.biplane.base.async.Promise;
@@ -73,7 +76,7 @@ public final class KvPort implements KvConnection {
     /** Told the id of each batch as it is sent. */
     private Consumer<TxnId> onSend = batch -> {};
 
-    private Consumer<Timestamp> onCommitted = at -> {};
+    private Optional<BiConsumer<Timestamp, SortedMap<Key, Boolean>>> onCommitted = Optional.empty();
     private Consumer<ObservedTimestamp> leafObserver = _ -> {};
 
     /**
@@ -118,9 +121,9 @@ public final class KvPort implements KvConnection {
         onSend = listener;
     }
 
-    /** Sets the listener that gets the time of each commit that wrote something. */
-    public void onCommitted(Consumer<Timestamp> listener) {
-        onCommitted = listener;
+    /** Sets the listener that gets each commit's time, and its keys with whether it deleted them. */
+    public void onCommitted(BiConsumer<Timestamp, SortedMap<Key, Boolean>> listener) {
+        onCommitted = Optional.of(listener);
     }
 
     /** Sets whether the batches sent from now on have low priority in admission control. */
@@ -128,8 +131,8 @@ public final class KvPort implements KvConnection {
         isBackground = mayWait;
     }
 
-    void committed(Timestamp at) {
-        onCommitted.accept(at);
+    void committed(Timestamp at, WriteBuffer writes) {
+        onCommitted.ifPresent(listener -> listener.accept(at, writes.deletesByKey()));
     }
 
     @Override

@@ -1027,7 +1027,7 @@ final class OptimisticTransaction implements KvTransaction {
     private CommitResult onCommitted(BatchReply reply) {
         if (reply instanceof BatchReply.Ok ok) {
             port.setup().clock().update(ok.at());
-            port.committed(ok.at());
+            port.committed(ok.at(), writes);
             return new CommitResult.Committed(ok.at());
         }
         return switch (reply) {

@@ -1,5 +1,6 @@
 package io.biplane.sqlserver.transaction;
 
+import java.util.SortedMap;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.kv.api.KvRequest;
@@ -183,6 +184,13 @@ final class WriteBuffer {
             bytes += key.length();
         }
         return bytes;
+    }
+
+    /** For each key, whether it is deleted. */
+    SortedMap<Key, Boolean> deletesByKey() {
+        SortedMap<Key, Boolean> deletes = new TreeMap<>();
+        writes.forEach((key, write) -> deletes.put(key, write.value().isEmpty()));
+        return deletes;
     }
 
     /** Whether a read of the key is answered from here. */

@@ -50,9 +50,6 @@ public final class PreloadedTable {
     /** Before any reading of any clock. */
     static final Timestamp WRITTEN_AT = Timestamp.of(1);
 
-    /** As a backup writes large rows. */
-    private static final int ROWS_PER_FILE = 8;
-
     private final SimCluster cluster;
     private final String address;
     private final TenantId tenant;
@@ -91,10 +88,6 @@ public final class PreloadedTable {
         return cluster.storedTables().catalogOf(tenant).tables().stream();
     }
 
-    private Span span(TableDescriptor table) {
-        return KeyEncoding.tableSpan(TenantKeys.prefix(tenant), table.id());
-    }
-
     private List<Version> generated(String filler) {
         StoredTable stored = new StoredTable(TenantKeys.prefix(tenant), created);
         return IntStream.range(0, rowCount)
@@ -112,7 +105,7 @@ public final class PreloadedTable {
 
     /** Gives the set-up rows that cost it little time. The cluster must be settled. */
     public void storeShortRows() {
-        store(cluster, generated(shortFiller()));
+        PreloadedRows.store(cluster, generated(shortFiller()));
         isShort = true;
     }
 
@@ -162,7 +155,7 @@ public final class PreloadedTable {
                                 TenantKeys.prefix(tenant), table.id(), index.id())))
                 .map(prefix -> new Span(prefix, prefix.prefixEnd()));
         // Not the tables' whole spans, which still hold the indexes that the set-up has dropped.
-        for (Version version : newest(indexes.flatMap(cluster.storedTables()::versions))) {
+        for (Version version : PreloadedRows.newest(indexes.flatMap(cluster.storedTables()::versions))) {
             if (text(version.key().bytes()).contains(marker)) {
                 throw new SetUpFailed("'setup' has put the column v of " + created.name()
                         + " into a key, but its values only declare their length. Index k instead");
@@ -182,102 +175,12 @@ public final class PreloadedTable {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 
-    /** The live rows among some versions, keys ascending. */
-    private static List<Version> newest(Stream<Version> versions) {
-        TreeMap<Key, Version> newest = new TreeMap<>();
-        versions.forEach(version -> newest.merge(
-                version.key(), version, BinaryOperator.maxBy(Comparator.comparing(Version::at))));
-        return newest.values().stream().filter(version -> !version.tombstone()).toList();
-    }
-
     /** As it was created. */
     public String name() {
         return created.name();
     }
 
-    public List<Version> rows() {
-        return rows;
-    }
-
-    /** The rows with the keys that a standby has for them. */
-    public List<Version> rowsIn(TenantId standby) {
-        return rows.stream()
-                .map(row -> Version.of(
-                        ReplicatedSpans.rewrite(row.key(), tenant, standby), row.at(), row.value()))
-                .toList();
-    }
-
-    /** Whether the ranges of a cluster can take rows now. */
-    public static boolean isSettled(SimCluster cluster) {
-        return cluster.ranges().stream().allMatch(cluster.invariants().contents()::isSettled);
-    }
-
-    /** Puts rows into all replicas of a {@linkplain #isSettled settled} cluster. */
-    public static void store(SimCluster cluster, List<Version> rows) {
-        if (rows.isEmpty()) {
-            return;
-        }
-        for (RangeDescriptor range : cluster.ranges(
-                new Span(rows.getFirst().key(), rows.getLast().key().next()))) {
-            cluster.invariants().contents().preload(range, within(rows, range.span()));
-        }
-    }
-
-    private static List<Version> within(List<Version> rows, Span span) {
-        return rows.stream().filter(row -> span.contains(row.key())).toList();
-    }
-
-    /**
-     * Adds the rows to a full backup in the object store, which was taken without them.
-     *
-     * @param manifestPath the key of its manifest there
-     */
-    public Manifest addToBackup(String manifestPath) {
-        NavigableMap<String, Bytes> objects = cluster.objectStore().objects();
-        Manifest empty = Manifest.decode(
-                manifestPath, Objects.requireNonNull(objects.get(manifestPath)).array());
-        Layer layer = new Layer(manifestPath.substring(0, manifestPath.lastIndexOf('/')), empty);
-        List<DataFile> files = new ArrayList<>(empty.files());
-        tables().filter(table -> !within(rows, span(table)).isEmpty()).forEach(table -> {
-            files.removeIf(file -> file.tableId() == table.id());
-            addFiles(table, layer, files);
-        });
-        Manifest full = new Manifest(
-                empty.jobId(),
-                empty.coverage(),
-                empty.previous(),
-                empty.start(),
-                empty.end(),
-                empty.revisionsFrom(),
-                files,
-                empty.metadata());
-        objects.put(manifestPath, Bytes.wrap(full.encode()));
-        return full;
-    }
-
-    private void addFiles(TableDescriptor table, Layer layer, List<DataFile> files) {
-        Span whole = span(table);
-        List<Version> all =
-                newest(Stream.concat(cluster.storedTables().versions(whole), rows.stream()));
-        for (RangeDescriptor range : cluster.ranges(whole)) {
-            Span span = range.span().intersection(whole);
-            List<Version> own = within(all, span);
-            for (int from = 0; from < own.size(); from += ROWS_PER_FILE) {
-                int to = Math.min(own.size(), from + ROWS_PER_FILE);
-                List<KeyVersion> versions = own.subList(from, to).stream()
-                        .map(row -> new KeyVersion(row.key(), row.at(), Optional.of(row.value())))
-                        .toList();
-                Key start = from == 0 ? span.start() : own.get(from).key();
-                Key end = to == own.size() ? span.end() : own.get(to).key();
-                byte[] content = DataFile.encode(versions);
-                DataFile file = new DataFile(
-                        DataFile.digest(content),
-                        table.id(),
-                        new Span(start, end),
-                        Counts.of(versions, whole.start(), table.primaryIndexId()));
-                cluster.objectStore().objects().put(layer.path(file), Bytes.wrap(content));
-                files.add(file);
-            }
-        }
+    public PreloadedRows rows() {
+        return new PreloadedRows(cluster, tenant, rows);
     }
 }

@@ -1,5 +1,6 @@
 package io.biplane.testbed.backup;
 
+import java.util.Comparator;
 import io.biplane.base.codec.DeclaredLength;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Padding;
@@ -91,7 +92,8 @@ public final class TablePadding {
         return firstKeys;
     }
 
+    /** Keys ascending. */
     public List<Version> pairs() {
-        return pairs;
+        return pairs.stream().sorted(Comparator.comparing(Version::key)).toList();
     }
 }

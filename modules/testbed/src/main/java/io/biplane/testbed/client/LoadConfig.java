@@ -33,25 +33,6 @@ public record LoadConfig(
      */
     public record Lifetime(long maxNanos, long jitterNanos) {}
 
-    public LoadConfig(
-            String name,
-            String virtualCluster,
-            List<String> regions,
-            Workload workload,
-            int clients,
-            Schedule schedule,
-            long timeoutNanos) {
-        this(
-                name,
-                virtualCluster,
-                regions,
-                workload,
-                clients,
-                schedule,
-                timeoutNanos,
-                Optional.empty());
-    }
-
     public LoadConfig {
         if (clients < 1 || timeoutNanos < 1) {
             throw new IllegalArgumentException(
@@ -69,7 +50,7 @@ public record LoadConfig(
                 workload,
                 8,
                 Schedule.openLoop(100),
-                10_000_000_000L);
+                10_000_000_000L, Optional.empty());
     }
 
     /** The region of a client, 0 and up. */
@@ -129,18 +110,5 @@ public record LoadConfig(
     public LoadConfig withTimeout(long nanos) {
         return new LoadConfig(
                 name, virtualCluster, regions, workload, clients, schedule, nanos, lifetime);
-    }
-
-    /** The same with connections that are replaced. */
-    public LoadConfig withLifetime(Lifetime limit) {
-        return new LoadConfig(
-                name,
-                virtualCluster,
-                regions,
-                workload,
-                clients,
-                schedule,
-                timeoutNanos,
-                Optional.of(limit));
     }
 }

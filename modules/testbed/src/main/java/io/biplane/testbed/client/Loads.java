@@ -1,5 +1,6 @@
 package io.biplane.testbed.client;
 
+import io.biplane.testbed.verdict.StoredCommits;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 
@@ -68,6 +69,7 @@ public final class Loads {
     private final List<Taps> otherTaps = new ArrayList<>();
     private final Map<String, Runnable> instanceStarts = new TreeMap<>();
     private final SimClusters clusters;
+    private final StoredCommits commits;
     private final Simulation simulation;
     private final LinkSpec link;
     /** Whether clients of a cluster use TLS and SCRAM-SHA-256. */
@@ -117,6 +119,7 @@ public final class Loads {
         RangeWaits ranges = new RangeWaits(clusters);
         this.recorder = new HistoryRecorder(history, loads, listener, ranges);
         this.clusters = clusters;
+        this.commits = new StoredCommits(clusters);
         this.simulation = clusters.all().get(0).simulation();
         simulation.trace().onStage(ranges);
         this.link = link;
@@ -530,6 +533,10 @@ public final class Loads {
     /** What clients asked and were told. */
     public History history() {
         return history;
+    }
+
+    public StoredCommits commits() {
+        return commits;
     }
 
     /** Node of a client's session, by the client's name; empty when unknown. */

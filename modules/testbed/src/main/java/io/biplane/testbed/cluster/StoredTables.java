@@ -47,14 +47,18 @@ public final class StoredTables {
      * @param virtualCluster {@code system} for all tables of a cluster that is not virtualized
      */
     public record Table(String virtualCluster, QualifiedName name, ObjectType type, Span span) {
-        /** Its name alone, and after its database, its schema, and both. */
         public List<String> names() {
-            return List.of(
-                    name.table(),
-                    name.database() + "." + name.table(),
-                    name.schema() + "." + name.table(),
-                    name.database() + "." + name.schema() + "." + name.table());
+            return StoredTables.names(name);
         }
+    }
+
+    /** A table's name alone, and after its database, its schema, and both. */
+    public static List<String> names(QualifiedName name) {
+        return List.of(
+                name.table(),
+                name.database() + "." + name.table(),
+                name.schema() + "." + name.table(),
+                name.database() + "." + name.schema() + "." + name.table());
     }
 
     private final SimCluster cluster;

@@ -306,8 +306,9 @@ record ClusterBinder(ReadContext context, Streams streams) {
                 fields.optional(ClusterKeys.VIRTUAL_VERSION).orElse(version),
                 settings(fields, ClusterKeys.VIRTUAL_SETTINGS),
                 fields.optional(ClusterKeys.DATA)
-                        .map(bytes -> PreloadSpec.of(
-                                bytes,
+                        .map(data -> PreloadSpec.of(
+                                data.bytes(),
+                                data.tables(),
                                 fields.value(ClusterKeys.RANGES),
                                 nodes,
                                 fields.optional(ClusterKeys.FULL_BACKUP))),

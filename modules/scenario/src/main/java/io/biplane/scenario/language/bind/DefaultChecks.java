@@ -26,6 +26,7 @@ final class DefaultChecks {
             case WorkloadSpec.Bank _ -> List.of(Kind.BANK_TOTAL, Kind.NO_LOST_WRITES);
             case WorkloadSpec.Records _ -> List.of(Kind.ROWS_CONSISTENT);
             case WorkloadSpec.Append _ -> List.of(Kind.SERIALIZABLE, Kind.LINEARIZABLE);
+            case WorkloadSpec.Sql _ when load.writesBySql() -> List.of(Kind.NO_LOST_WRITES);
             // Only its author knows what the operations of any other workload mean.
             case WorkloadSpec.Sql _, WorkloadSpec.Own _ -> List.of();
         };

@@ -56,6 +56,7 @@ record LoadBinder(Known known, SqlBinder sql, long horizonNanos) {
                 fields.value(LoadKeys.CLIENTS),
                 arrivals(fields, until),
                 fields.value(LoadKeys.TIMEOUT),
+                lifetime(fields),
                 fields.optional(LoadKeys.SLO),
                 fields.value(LoadKeys.DEFAULT_CHECKS),
                 entry.position()));
@@ -190,6 +191,21 @@ record LoadBinder(Known known, SqlBinder sql, long horizonNanos) {
                             "for clients that wait to the end, set timeout: "
                                     + DurationText.print(horizonNanos));
         }
+    }
+
+    private Optional<LoadSpec.Lifetime> lifetime(Fields fields) {
+        Optional<Long> jitter = fields.optional(LoadKeys.LIFETIME_JITTER);
+        Optional<LoadSpec.Lifetime> lifetime = fields.optional(LoadKeys.MAX_LIFETIME)
+                .map(max -> new LoadSpec.Lifetime(max, jitter.orElse(max / 10)));
+        if (lifetime.map(age -> age.jitterNanos() >= age.maxNanos()).orElse(jitter.isPresent())) {
+            known.context()
+                    .mistake(
+                            fields.position(
+                                    jitter.isPresent() ? LoadKeys.LIFETIME_JITTER : LoadKeys.MAX_LIFETIME),
+                            "'max_lifetime' must be above 0s, and above 'max_lifetime_jitter'",
+                            "write it like max_lifetime: 5m, max_lifetime_jitter: 30s");
+        }
+        return lifetime;
     }
 
     private void checkShares(Fields fields) {

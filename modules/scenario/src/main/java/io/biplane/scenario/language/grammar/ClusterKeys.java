@@ -41,10 +41,10 @@ public final class ClusterKeys {
             SETTINGS_SHAPE,
             "Cluster settings set inside this virtual cluster before the scenario begins.");
 
-    public static final SchemaKey<Long> DATA = optional(
+    public static final SchemaKey<DataShape.Data> DATA = optional(
             "data",
-            Sizes.DATA,
-            "Size of the table <name>_data at the start, before replication. Its rows only declare their size, and lie in at most 64 ranges.");
+            new DataShape(),
+            "Declared size at the start, before replication: of tables that 'setup' creates, such as { shop.orders: 2TB }, or of a table <name>_data. It lies in about 64 ranges at most.");
     public static final SchemaKey<String> FULL_BACKUP = optional(
             "full_backup",
             Names.TEXT,

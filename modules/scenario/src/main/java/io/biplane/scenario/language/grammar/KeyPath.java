@@ -123,6 +123,7 @@ public record KeyPath(List<String> keys) {
                 && List.of(
                                 ClusterKeys.SETTINGS.name(),
                                 ClusterKeys.REPLICAS.name(),
+                                ClusterKeys.DATA.name(),
                                 ScenarioKeys.COMPARE.name())
                         .contains(keys.get(from - 1));
         return Optional.of(from)

@@ -98,6 +98,15 @@ public final class LoadKeys {
             "Time after which a client abandons an operation, whose outcome is then"
                     + " unknown. The default is our choice.");
 
+    public static final SchemaKey<Long> MAX_LIFETIME = optional(
+            "max_lifetime",
+            Quantities.DURATION,
+            "Age at which a client replaces its connection, between two operations, as a pool does. Default: never.");
+    public static final SchemaKey<Long> LIFETIME_JITTER = optional(
+            "max_lifetime_jitter",
+            Quantities.DURATION,
+            "Each connection's lifetime is shorter by a random time up to this. Default: a tenth of max_lifetime, as CockroachDB recommends.");
+
     public static final SchemaKey<List<Arrivals.Operations>> ONLY = optional(
             "only",
             ListShape.oneOrMore(Quantities.OPERATIONS),
@@ -125,7 +134,7 @@ public final class LoadKeys {
         List<SchemaKey<?>> keys = new ArrayList<>(
                 List.of(WORKLOAD, CLUSTER, VIRTUAL_CLUSTER, REGION, REGIONS, CLIENTS, MODEL, RATE));
         keys.addAll(WorkloadKeys.ALL);
-        keys.addAll(List.of(FROM, UNTIL, RAMP, ONLY, TIMEOUT, SLO, DEFAULT_CHECKS));
+        keys.addAll(List.of(FROM, UNTIL, RAMP, ONLY, TIMEOUT, MAX_LIFETIME, LIFETIME_JITTER, SLO, DEFAULT_CHECKS));
         return keys.toArray(SchemaKey<?>[]::new);
     }
 }

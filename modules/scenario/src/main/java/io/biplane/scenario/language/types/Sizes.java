@@ -45,14 +45,17 @@ public final class Sizes {
 
     private static final List<String> DECIMAL_UNITS = List.of("B", "kB", "MB", "GB", "TB");
 
-    /** Preloaded bytes. At the most they are about 600,000 rows. */
+    /** About 600,000 preloaded rows. */
+    public static final long DATA_BYTES_MAX = 10_000_000_000_000L;
+
+    /** Preloaded bytes. */
     public static final ScalarType<Long> DATA = ScalarType.text(
             "data-size",
             "a size from 1MB to 10TB, such as 500GB or 2TiB",
             "500GB",
             AMOUNT_PATTERN.pattern(),
             (text, _) ->
-                    amount(text, 1_000_000L, 10_000_000_000_000L, "1MB to 10TB", "500GB or 2TB"));
+                    amount(text, 1_000_000L, DATA_BYTES_MAX, "1MB to 10TB", "500GB or 2TB"));
 
     /** Bytes of one value. It names its write, which takes 16 bytes. */
     public static final ScalarType<Integer> VALUE = ScalarType.text(
