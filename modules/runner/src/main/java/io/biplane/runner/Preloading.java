@@ -1,20 +1,9 @@
 package io.biplane.runner;
 
-import io.biplane.testbed.cluster.StoredTables;
-import io.biplane.testbed.backup.TablePadding;
-import io.biplane.testbed.backup.RangeSpread;
-import io.biplane.testbed.backup.PreloadedRows;
-import io.biplane.sql.catalog.TableDescriptor;
-import io.biplane.sql.catalog.StoredTable;
-import io.biplane.sql.catalog.CatalogSnapshot;
-import io.biplane.sql.ast.ObjectType;
-import io.biplane.kv.keys.TenantKeys;
-import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.base.id.TenantId;
-import java.util.Comparator;
-import java.util.TreeMap;
-import java.util.Map;
 import io.biplane.kernel.sim.Simulation;
+import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.keys.TenantKeys;
 import io.biplane.recovery.format.Manifest;
 import io.biplane.runner.sql.SqlSetUp;
 import io.biplane.scenario.language.types.Sizes;
@@ -23,22 +12,33 @@ import io.biplane.scenario.model.PreloadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.StreamSpec;
 import io.biplane.scenario.model.VirtualClusterSpec;
+import io.biplane.sql.ast.ObjectType;
+import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.StoredTable;
+import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.storage.engine.Version;
+import io.biplane.testbed.backup.PreloadedRows;
 import io.biplane.testbed.backup.PreloadedTable;
+import io.biplane.testbed.backup.RangeSpread;
 import io.biplane.testbed.backup.RestoreCheck;
+import io.biplane.testbed.backup.TablePadding;
 import io.biplane.testbed.client.SetUpFailed;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
+import io.biplane.testbed.cluster.StoredTables;
 import io.biplane.testbed.replication.Leg;
 import io.biplane.testbed.replication.StreamWatch;
 
 import org.jspecify.annotations.NullMarked;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
@@ -132,7 +132,9 @@ final class Preloading {
         }
     }
 
-    /** Splits and places the ranges of the data, once the zones are obeyed; drives the simulation. */
+    /**
+     * Splits and places the ranges of the data, once the zones are obeyed; drives the simulation.
+     */
     void spread() {
         for (Preload preload : preloads) {
             SimCluster cluster = clusters.of(preload.virtualCluster());
@@ -170,7 +172,10 @@ final class Preloading {
 
     private TenantId tenantOf(Preload preload) {
         String name = preload.virtualCluster();
-        return clusters.of(name).storedTables().tenantOf(clusters.addressOf(name)).orElseThrow();
+        return clusters.of(name)
+                .storedTables()
+                .tenantOf(clusters.addressOf(name))
+                .orElseThrow();
     }
 
     /** The sizes of the tables that {@code data} names, in key order. */
@@ -185,14 +190,16 @@ final class Preloading {
                 new TreeMap<>(Comparator.comparing(table -> table.descriptor().id()));
         for (PreloadSpec.TableSize size : preload.spec().tables()) {
             List<TableDescriptor> named = tables.stream()
-                    .filter(table -> StoredTables.names(catalog.qualifiedName(table))
-                            .contains(size.name()))
+                    .filter(table ->
+                            StoredTables.names(catalog.qualifiedName(table)).contains(size.name()))
                     .toList();
             String subject = size.position() + ": 'data' names '" + size.name() + "', ";
             if (named.size() != 1) {
-                List<String> valid = (named.isEmpty() ? tables : named).stream()
-                        .map(table -> StoredTables.names(catalog.qualifiedName(table)).getLast())
-                        .toList();
+                List<String> valid = (named.isEmpty() ? tables : named)
+                        .stream()
+                                .map(table -> StoredTables.names(catalog.qualifiedName(table))
+                                        .getLast())
+                                .toList();
                 throw new SetUpFailed(subject
                         + (named.isEmpty() ? "which 'setup' has not created" : "which is ambiguous")
                         + (valid.isEmpty()
@@ -231,7 +238,12 @@ final class Preloading {
                                                                         + scenario.fullName(
                                                                                 cluster,
                                                                                 each.name())
-                                                                        + " lie in " + (spec.tables().isEmpty() ? "" : "about ") + spec.ranges()
+                                                                        + " lie in "
+                                                                        + (spec.tables()
+                                                                                        .isEmpty()
+                                                                                ? ""
+                                                                                : "about ")
+                                                                        + spec.ranges()
                                                                         + " ranges of "
                                                                         + Sizes.print((double)
                                                                                         spec.bytes()

@@ -97,7 +97,8 @@ public final class Translation {
                         selection(arrivals),
                         load.workload().isOwn()),
                 load.timeoutNanos(),
-                load.lifetime().map(age -> new LoadConfig.Lifetime(age.maxNanos(), age.jitterNanos())));
+                load.lifetime()
+                        .map(age -> new LoadConfig.Lifetime(age.maxNanos(), age.jitterNanos())));
     }
 
     /** For people clients and operations count from 1. */
@@ -319,7 +320,11 @@ public final class Translation {
                     splitSpans(scenario, scenario.fullName(spec, virtualCluster.name())),
                     Optional.of(virtualCluster.version()),
                     assignments(virtualCluster.settings()),
-                    virtualCluster.preload().filter(data -> data.tables().isEmpty()).map(PreloadSpec::ranges).orElse(0)));
+                    virtualCluster
+                            .preload()
+                            .filter(data -> data.tables().isEmpty())
+                            .map(PreloadSpec::ranges)
+                            .orElse(0)));
         }
         EngineKind engine = spec.storage().engine() == StorageSpec.Engine.HEAP
                 ? EngineKind.HEAP

@@ -1,6 +1,5 @@
 package io.biplane.runner;
 
-import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.explain.cause.Explainer;
 import io.biplane.kernel.sim.Simulation;
@@ -30,6 +29,7 @@ import io.biplane.scenario.expect.Coverage;
 import io.biplane.scenario.model.Fork;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.ZoneConformance;

@@ -1,14 +1,12 @@
 package io.biplane.runner;
 
-import io.biplane.runner.api.Canary;
-import io.biplane.runner.canary.Planting;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.biplane.runner.api.Canary;
 import io.biplane.runner.api.RunVerdict;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.runner.canary.Planting;
 import io.biplane.runner.driven.Driver;
 import io.biplane.scenario.language.Overrides;
 import io.biplane.scenario.language.ScenarioFile;
@@ -18,6 +16,8 @@ import io.biplane.testbed.result.StreamCourse;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Durations with declared sizes, against arithmetic from the configured rates and real bytes. */
 class DeclaredSizesTest {
@@ -35,7 +35,8 @@ class DeclaredSizesTest {
 
     /** A run of one SQL load on the table d.t, which must fail. */
     private static String failure(String cluster, String rest, Driver driver) throws Exception {
-        String text = "scenario: sizes\nclusters: { e: { storage: heap, " + cluster + " } }\n" + rest + """
+        String text = "scenario: sizes\nclusters: { e: { storage: heap, " + cluster + " } }\n"
+                + rest + """
 
                 setup: s.sql
                 files:
@@ -43,8 +44,8 @@ class DeclaredSizesTest {
                   add.sql: INSERT INTO t DEFAULT VALUES;
                 load: { app: { workload: sql, database: d, clients: 1, rate: 4/s, scripts: { add.sql: 1 } } }
                 """;
-        VariantResult result =
-                ScenarioRuns.driven(ScenarioFile.parse("test.yaml", text, Overrides.NONE), 1, driver);
+        VariantResult result = ScenarioRuns.driven(
+                ScenarioFile.parse("test.yaml", text, Overrides.NONE), 1, driver);
         assertThat(result.verdict()).isNotEqualTo(RunVerdict.PASSED);
         return result.findings().toString();
     }

@@ -1,7 +1,5 @@
 package io.biplane.cli.fuzz;
 
-import io.biplane.scenario.language.types.Sizes;
-import io.biplane.scenario.language.grammar.DataShape;
 import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.base.random.SimRandom;
 import io.biplane.scenario.expect.Bound;
@@ -9,6 +7,7 @@ import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.language.grammar.BuggifyPoints;
 import io.biplane.scenario.language.grammar.Cell;
 import io.biplane.scenario.language.grammar.ClusterKeys;
+import io.biplane.scenario.language.grammar.DataShape;
 import io.biplane.scenario.language.grammar.ExpectShape;
 import io.biplane.scenario.language.grammar.LoadKeys;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
@@ -27,6 +26,7 @@ import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.language.types.Measures;
 import io.biplane.scenario.language.types.Names;
+import io.biplane.scenario.language.types.Sizes;
 import io.biplane.scenario.source.SourcePosition;
 
 import java.util.ArrayList;

@@ -53,10 +53,16 @@ class DeclaredTableSizeTest {
                         .toList())
                 .with(VirtualClusterConfig.of("main", 1)));
         test.sim.network().betweenRegions(Latency.fixed(5_000_000));
-        test.rows("main", "CREATE DATABASE d PRIMARY REGION r0 REGIONS r0, r1, r2 SURVIVE REGION FAILURE");
-        test.rows("main", "CREATE TABLE d.t (id INT8 PRIMARY KEY, n INT8, s STRING) LOCALITY REGIONAL BY ROW");
-        test.rows("main", "INSERT INTO d.t (crdb_region, id, n, s) SELECT ('r' || (g % 3)::STRING)"
-                + "::d.crdb_internal_region, g, g, repeat('x', 20) FROM generate_series(1, 90) AS g");
+        test.rows(
+                "main",
+                "CREATE DATABASE d PRIMARY REGION r0 REGIONS r0, r1, r2 SURVIVE REGION FAILURE");
+        test.rows(
+                "main",
+                "CREATE TABLE d.t (id INT8 PRIMARY KEY, n INT8, s STRING) LOCALITY REGIONAL BY ROW");
+        test.rows(
+                "main",
+                "INSERT INTO d.t (crdb_region, id, n, s) SELECT ('r' || (g % 3)::STRING)"
+                        + "::d.crdb_internal_region, g, g, repeat('x', 20) FROM generate_series(1, 90) AS g");
         test.runFor(3);
         test.runUntil(() -> ZoneConformance.firstViolation(test.cluster).isEmpty(), 60);
         TablePadding padding =
@@ -81,7 +87,11 @@ class DeclaredTableSizeTest {
     }
 
     private static double bytes(Span span) {
-        return test.cluster.storedTables().versions(span).mapToLong(Version::valueBytes).sum();
+        return test.cluster
+                .storedTables()
+                .versions(span)
+                .mapToLong(Version::valueBytes)
+                .sum();
     }
 
     private static List<StatementResult> begin(String sql) {
@@ -114,7 +124,8 @@ class DeclaredTableSizeTest {
         assertThat(index / BYTES).isBetween(0.2, 0.6);
         assertThat((test.sim.nowNanos() - startNanos) / 1e9)
                 .isCloseTo(
-                        (BYTES + 2 * 5 * index) / NODES / DISK_BYTES_PER_SECOND, withinPercentage(20));
+                        (BYTES + 2 * 5 * index) / NODES / DISK_BYTES_PER_SECOND,
+                        withinPercentage(20));
         assertThat(test.changes)
                 .noneMatch(event -> event.change() instanceof KvServerChange.SnapshotSent sent
                         && sent.bytes() > 1_000_000);
@@ -135,7 +146,9 @@ class DeclaredTableSizeTest {
 
         assertThat(bytes(table().secondary().getLast().span()))
                 .isCloseTo(bytes(table().secondary().getFirst().span()) / 2, withinPercentage(20));
-        assertThat(IndexCheck.of(test.cluster, OptionalLong.empty()).orElseThrow().outcome())
+        assertThat(IndexCheck.of(test.cluster, OptionalLong.empty())
+                        .orElseThrow()
+                        .outcome())
                 .isEqualTo(Outcome.HELD);
     }
 }

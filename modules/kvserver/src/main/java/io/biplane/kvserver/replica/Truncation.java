@@ -99,9 +99,10 @@ final class Truncation {
         return bytesSinceCut >= DeclaredLength.BYTES_MAX
                 && group.state().stream()
                         .flatMap(state -> state.descriptor().replicas().stream())
-                        .anyMatch(replica -> replica.replicaId() == follower.replica().value()
-                                && context.isLive(replica.node())
-                                && context.isConnected(replica.node()));
+                        .anyMatch(replica ->
+                                replica.replicaId() == follower.replica().value()
+                                        && context.isLive(replica.node())
+                                        && context.isConnected(replica.node()));
     }
 
     private long neededFrom(long appliedIndex) {

@@ -1,6 +1,5 @@
 package io.biplane.runner.canary;
 
-import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.base.id.NodeId;
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.kv.api.RangeDescriptor;
@@ -10,6 +9,7 @@ import io.biplane.runner.driven.Driver;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
+import io.biplane.scenario.model.WorkloadSpec;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.history.History;
 import io.biplane.testbed.history.HistoryEvent;
@@ -56,7 +56,8 @@ public record Planting(Canary canary) implements Driver {
                 .flatMap(check -> check.load().stream())
                 .toList();
         return scenario.loads().stream()
-                .filter(load -> load.workload().kind() == WorkloadSpec.Kind.OWN && !read.contains(load.name()))
+                .filter(load -> load.workload().kind() == WorkloadSpec.Kind.OWN
+                        && !read.contains(load.name()))
                 .map(LoadSpec::name)
                 .toList();
     }
@@ -122,7 +123,12 @@ public record Planting(Canary canary) implements Driver {
                 List<Object> told = List.of(append, List.of("r", KEY, List.of()));
                 add(run, process, load, "txn", asked, told);
             }
-            case SQL -> run.loads().commits().plant(load.name(), run.clusters().of(run.loads().load(load.name()).virtualCluster()));
+            case SQL ->
+                run.loads()
+                        .commits()
+                        .plant(
+                                load.name(),
+                                run.clusters().of(run.loads().load(load.name()).virtualCluster()));
             case OWN -> throw new InvariantViolation("nobody knows what to add to " + load.name());
         }
     }

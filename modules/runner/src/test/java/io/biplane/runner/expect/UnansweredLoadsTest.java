@@ -49,7 +49,7 @@ class UnansweredLoadsTest {
                 new Arrivals(Arrivals.Model.OPEN, 10, 0, HORIZON, 0, List.of()),
                 SECOND,
                 Optional.empty(),
-Optional.empty(),
+                Optional.empty(),
                 true,
                 MARK);
     }

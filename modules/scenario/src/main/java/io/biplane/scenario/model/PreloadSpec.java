@@ -1,11 +1,11 @@
 package io.biplane.scenario.model;
 
-import io.biplane.scenario.source.SourcePosition;
-import java.util.List;
 import io.biplane.base.codec.DeclaredLength;
+import io.biplane.scenario.source.SourcePosition;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -16,7 +16,8 @@ import java.util.Optional;
  * @param fullBackup the collection that has a full backup of the virtual cluster at the start
  */
 @NullMarked
-public record PreloadSpec(long bytes, List<TableSize> tables, int ranges, Optional<String> fullBackup) {
+public record PreloadSpec(
+        long bytes, List<TableSize> tables, int ranges, Optional<String> fullBackup) {
     /** @param name as written, perhaps with its database and schema */
     public record TableSize(String name, long bytes, SourcePosition position) {}
 
@@ -36,7 +37,11 @@ public record PreloadSpec(long bytes, List<TableSize> tables, int ranges, Option
      * Ranges are half full, as after a split, until there are eight per node or {@code rangesMin}.
      */
     public static PreloadSpec of(
-            long bytes, List<TableSize> tables, int rangesMin, int nodes, Optional<String> fullBackup) {
+            long bytes,
+            List<TableSize> tables,
+            int rangesMin,
+            int nodes,
+            Optional<String> fullBackup) {
         long wanted =
                 Math.min(Math.ceilDiv(2 * bytes, RANGE_BYTES_MAX), (long) RANGES_PER_NODE * nodes);
         return new PreloadSpec(

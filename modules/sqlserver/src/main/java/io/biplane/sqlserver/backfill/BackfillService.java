@@ -1,7 +1,7 @@
 package io.biplane.sqlserver.backfill;
 
-import io.biplane.base.async.Problem;
 import io.biplane.base.async.Async;
+import io.biplane.base.async.Problem;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.codec.ByteReader;
@@ -89,10 +89,11 @@ public final class BackfillService implements RpcService {
         }
 
         Promise<Unit> put(ScanPage.Pair pair) {
-            Promise<Unit> written = turn.andThen(() -> Transactions.run(context.kv(), transaction -> {
-                transaction.put(pair.key(), pair.value());
-                return Promise.done();
-            }));
+            Promise<Unit> written =
+                    turn.andThen(() -> Transactions.run(context.kv(), transaction -> {
+                        transaction.put(pair.key(), pair.value());
+                        return Promise.done();
+                    }));
             turn = written.recover(Problem.class, _ -> Promise.done());
             return written;
         }

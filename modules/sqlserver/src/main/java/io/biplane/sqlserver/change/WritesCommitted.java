@@ -1,11 +1,12 @@
 package io.biplane.sqlserver.change;
 
 import io.biplane.base.key.Key;
-import java.util.SortedMap;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kernel.trace.Measurement;
 
 import org.jspecify.annotations.NullMarked;
+
+import java.util.SortedMap;
 
 /**
  * A session's transaction has committed its writes.
@@ -15,4 +16,5 @@ import org.jspecify.annotations.NullMarked;
  * @param keys that it wrote, each with whether it was deleted
  */
 @NullMarked
-public record WritesCommitted(String client, Timestamp at, SortedMap<Key, Boolean> keys) implements Measurement {}
+public record WritesCommitted(String client, Timestamp at, SortedMap<Key, Boolean> keys)
+        implements Measurement {}

@@ -129,7 +129,8 @@ public final class SessionActor extends AbstractBehavior<SessionProtocol.Command
         kv.onSend(batch -> latest.ifPresent(
                 statement -> services().reached(SqlStage.BATCH, batch, statement)));
         if (services().isMeasuring()) {
-            kv.onCommitted((at, keys) -> services().measured(new WritesCommitted(client.name(), at, keys)));
+            kv.onCommitted((at, keys) ->
+                    services().measured(new WritesCommitted(client.name(), at, keys)));
         }
         this.flows = new FlowGateway(
                 setup.flows(),

@@ -1,8 +1,5 @@
 package io.biplane.sqlserver.transaction;
 
-import java.util.function.BiConsumer;
-import java.util.Optional;
-import java.util.SortedMap;
 import akka.actor.typed.ActorRef;
 
 import io.biplane.base.async.Promise;
@@ -45,7 +42,9 @@ import io.biplane.sql.exec.TxnOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -121,7 +120,9 @@ public final class KvPort implements KvConnection {
         onSend = listener;
     }
 
-    /** Sets the listener that gets each commit's time, and its keys with whether it deleted them. */
+    /**
+     * Sets the listener that gets each commit's time, and its keys with whether it deleted them.
+     */
     public void onCommitted(BiConsumer<Timestamp, SortedMap<Key, Boolean>> listener) {
         onCommitted = Optional.of(listener);
     }

@@ -2,10 +2,8 @@ package io.biplane.testbed.backup;
 
 import io.biplane.base.codec.DeclaredLength;
 import io.biplane.base.id.TenantId;
-import io.biplane.base.key.Int8Keys;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
-import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.KeyVersion;
 import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.keys.TenantKeys;
@@ -14,20 +12,14 @@ import io.biplane.recovery.format.Counts;
 import io.biplane.recovery.format.DataFile;
 import io.biplane.recovery.format.Manifest;
 import io.biplane.recovery.source.ReplicatedSpans;
-import io.biplane.sql.catalog.QualifiedName;
-import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.catalog.TableDescriptor;
-import io.biplane.sql.parse.Unparser;
 import io.biplane.sql.types.Bytes;
 import io.biplane.sql.types.KeyEncoding;
 import io.biplane.storage.engine.Version;
-import io.biplane.testbed.client.SetUpFailed;
-import io.biplane.testbed.client.Statements;
 import io.biplane.testbed.cluster.SimCluster;
 
 import org.jspecify.annotations.NullMarked;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,8 +28,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**

@@ -3,22 +3,13 @@ package io.biplane.testbed.backup;
 import io.biplane.base.codec.DeclaredLength;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Int8Keys;
-import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
-import io.biplane.kv.api.KeyVersion;
-import io.biplane.kv.api.RangeDescriptor;
 import io.biplane.kv.keys.TenantKeys;
-import io.biplane.recovery.collection.Layer;
-import io.biplane.recovery.format.Counts;
-import io.biplane.recovery.format.DataFile;
-import io.biplane.recovery.format.Manifest;
-import io.biplane.recovery.source.ReplicatedSpans;
 import io.biplane.sql.catalog.QualifiedName;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.parse.Unparser;
-import io.biplane.sql.types.Bytes;
 import io.biplane.sql.types.KeyEncoding;
 import io.biplane.storage.engine.Version;
 import io.biplane.testbed.client.SetUpFailed;
@@ -29,13 +20,7 @@ import org.jspecify.annotations.NullMarked;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.NavigableMap;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -155,7 +140,8 @@ public final class PreloadedTable {
                                 TenantKeys.prefix(tenant), table.id(), index.id())))
                 .map(prefix -> new Span(prefix, prefix.prefixEnd()));
         // Not the tables' whole spans, which still hold the indexes that the set-up has dropped.
-        for (Version version : PreloadedRows.newest(indexes.flatMap(cluster.storedTables()::versions))) {
+        for (Version version :
+                PreloadedRows.newest(indexes.flatMap(cluster.storedTables()::versions))) {
             if (text(version.key().bytes()).contains(marker)) {
                 throw new SetUpFailed("'setup' has put the column v of " + created.name()
                         + " into a key, but its values only declare their length. Index k instead");

@@ -1,6 +1,5 @@
 package io.biplane.testbed.backup;
 
-import java.util.Comparator;
 import io.biplane.base.codec.DeclaredLength;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Padding;
@@ -16,6 +15,7 @@ import org.jspecify.annotations.NullMarked;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**

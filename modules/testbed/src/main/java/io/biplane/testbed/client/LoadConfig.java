@@ -50,7 +50,8 @@ public record LoadConfig(
                 workload,
                 8,
                 Schedule.openLoop(100),
-                10_000_000_000L, Optional.empty());
+                10_000_000_000L,
+                Optional.empty());
     }
 
     /** The region of a client, 0 and up. */

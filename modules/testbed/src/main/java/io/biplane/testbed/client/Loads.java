@@ -1,6 +1,5 @@
 package io.biplane.testbed.client;
 
-import io.biplane.testbed.verdict.StoredCommits;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 
@@ -22,6 +21,7 @@ import io.biplane.testbed.measure.ErrorTally;
 import io.biplane.testbed.measure.Samples;
 import io.biplane.testbed.result.ErrorTotal;
 import io.biplane.testbed.tap.Taps;
+import io.biplane.testbed.verdict.StoredCommits;
 import io.biplane.testbed.workload.ClientOperation;
 import io.biplane.testbed.workload.Step;
 import io.biplane.testbed.workload.Workload;

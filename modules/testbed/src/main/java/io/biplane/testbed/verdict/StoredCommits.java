@@ -72,7 +72,8 @@ public final class StoredCommits {
     private void note(SimCluster cluster, WritesCommitted commit) {
         String load = commit.client().substring(0, Math.max(0, commit.client().lastIndexOf('-')));
         if (writes.containsKey(load)) {
-            commit.keys().forEach((key, isDelete) -> note(load, cluster, key, commit.at(), isDelete));
+            commit.keys()
+                    .forEach((key, isDelete) -> note(load, cluster, key, commit.at(), isDelete));
         }
     }
 

@@ -164,7 +164,8 @@ final class ExpectBinder {
             case SPAN_COUNTS -> List.of(WorkloadSpec.Kind.KV);
             case BANK_TOTAL -> List.of(WorkloadSpec.Kind.BANK);
             case ROWS_CONSISTENT -> List.of(WorkloadSpec.Kind.RECORDS);
-            case NO_LOST_WRITES -> List.of(WorkloadSpec.Kind.KV, WorkloadSpec.Kind.BANK, WorkloadSpec.Kind.SQL);
+            case NO_LOST_WRITES ->
+                List.of(WorkloadSpec.Kind.KV, WorkloadSpec.Kind.BANK, WorkloadSpec.Kind.SQL);
             case OWN,
                     SQL,
                     RAFT_SAFETY,

@@ -201,7 +201,9 @@ record LoadBinder(Known known, SqlBinder sql, long horizonNanos) {
             known.context()
                     .mistake(
                             fields.position(
-                                    jitter.isPresent() ? LoadKeys.LIFETIME_JITTER : LoadKeys.MAX_LIFETIME),
+                                    jitter.isPresent()
+                                            ? LoadKeys.LIFETIME_JITTER
+                                            : LoadKeys.MAX_LIFETIME),
                             "'max_lifetime' must be above 0s, and above 'max_lifetime_jitter'",
                             "write it like max_lifetime: 5m, max_lifetime_jitter: 30s");
         }

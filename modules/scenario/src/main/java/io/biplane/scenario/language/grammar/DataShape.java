@@ -3,10 +3,10 @@ package io.biplane.scenario.language.grammar;
 import io.biplane.scenario.language.schema.MapShape;
 import io.biplane.scenario.language.schema.ReadContext;
 import io.biplane.scenario.language.schema.Shape;
+import io.biplane.scenario.language.syntax.Tree;
 import io.biplane.scenario.language.types.Names;
 import io.biplane.scenario.language.types.Sizes;
 import io.biplane.scenario.model.PreloadSpec.TableSize;
-import io.biplane.scenario.language.syntax.Tree;
 
 import org.jspecify.annotations.NullMarked;
 

@@ -134,7 +134,16 @@ public final class LoadKeys {
         List<SchemaKey<?>> keys = new ArrayList<>(
                 List.of(WORKLOAD, CLUSTER, VIRTUAL_CLUSTER, REGION, REGIONS, CLIENTS, MODEL, RATE));
         keys.addAll(WorkloadKeys.ALL);
-        keys.addAll(List.of(FROM, UNTIL, RAMP, ONLY, TIMEOUT, MAX_LIFETIME, LIFETIME_JITTER, SLO, DEFAULT_CHECKS));
+        keys.addAll(List.of(
+                FROM,
+                UNTIL,
+                RAMP,
+                ONLY,
+                TIMEOUT,
+                MAX_LIFETIME,
+                LIFETIME_JITTER,
+                SLO,
+                DEFAULT_CHECKS));
         return keys.toArray(SchemaKey<?>[]::new);
     }
 }

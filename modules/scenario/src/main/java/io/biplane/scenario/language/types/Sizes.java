@@ -54,8 +54,7 @@ public final class Sizes {
             "a size from 1MB to 10TB, such as 500GB or 2TiB",
             "500GB",
             AMOUNT_PATTERN.pattern(),
-            (text, _) ->
-                    amount(text, 1_000_000L, DATA_BYTES_MAX, "1MB to 10TB", "500GB or 2TB"));
+            (text, _) -> amount(text, 1_000_000L, DATA_BYTES_MAX, "1MB to 10TB", "500GB or 2TB"));
 
     /** Bytes of one value. It names its write, which takes 16 bytes. */
     public static final ScalarType<Integer> VALUE = ScalarType.text(
