@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.biplane.base.id.TenantId;
+import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.random.Latency;
 import io.biplane.integration.fixture.TestCluster;
@@ -11,7 +12,6 @@ import io.biplane.kv.keys.TenantKeys;
 import io.biplane.kvserver.change.KvServerChange;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.session.StatementResult;
-import io.biplane.storage.engine.Version;
 import io.biplane.testbed.backup.PreloadedRows;
 import io.biplane.testbed.backup.RangeSpread;
 import io.biplane.testbed.backup.TablePadding;
@@ -33,6 +33,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** A regional-by-row table with padding, on two nodes in each of three regions. */
@@ -86,12 +87,16 @@ class DeclaredTableSizeTest {
                         .orElseThrow());
     }
 
+    /**
+     * Of one version per key: an attempt writes again what its predecessor has not checkpointed.
+     */
     private static double bytes(Span span) {
-        return test.cluster
+        TreeMap<Key, Integer> sizes = new TreeMap<>();
+        test.cluster
                 .storedTables()
                 .versions(span)
-                .mapToLong(Version::valueBytes)
-                .sum();
+                .forEach(version -> sizes.putIfAbsent(version.key(), version.valueBytes()));
+        return sizes.values().stream().mapToLong(size -> size).sum();
     }
 
     private static List<StatementResult> begin(String sql) {

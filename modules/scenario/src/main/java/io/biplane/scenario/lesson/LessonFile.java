@@ -130,6 +130,7 @@ public record LessonFile(Scenario scenario, Lesson lesson, String expanded) {
                         own.rampNanos(),
                         own.only()),
                 load.timeoutNanos(),
+                load.lifetime(),
                 load.sloNanos(),
                 load.hasDefaultChecks(),
                 load.position());
