@@ -9,7 +9,7 @@
 <div class="wide"><table cellpadding="4">
 <tr><th>expected</th>@for(var account : accounts)<th>${account.label().isEmpty() ? "seen" : account.label()}</th>@endfor</tr>
 @for(var row : rows)
-  <tr><td>${row.name()}</td>
+  <tr><td class="text">${row.name()}</td>
   @for(int column = 0; column < accounts.size(); column++)
     !{var one = row.seen().get(column);}
     @if(one == null)

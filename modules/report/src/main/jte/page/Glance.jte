@@ -19,4 +19,4 @@
   @endfor
 @endfor
 </table></div>
-@if(warmUpNanos > 0)<p class="meta">The times leave out the warm-up (the first ${Durations.rounded(warmUpNanos)}).</p>@endif
+@if(warmUpNanos > 0)<p class="meta">The times leave out the warm-up (the first ${Durations.rounded(warmUpNanos)}). So do the headline and the curves; it is yellow in the chart.</p>@endif

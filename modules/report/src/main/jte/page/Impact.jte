@@ -11,11 +11,11 @@
     @if(!parts.isEmpty())
       <div class="parts">
       @for(int i = 0; i < parts.size(); i++)
-        <span style="flex:${Html.format("%.1f", 1000.0 * parts.get(i).nanos() / outage.nanos())};background:${Impact.COLOURS.get(i)}"></span>
+        <span style="flex:${Html.format("%.1f", 1000.0 * parts.get(i).nanos() / outage.nanos())};background:${Impact.colour(parts, i)}"></span>
       @endfor
       </div><ul class="legend">
       @for(int i = 0; i < parts.size(); i++)
-        <li><span style="background:${Impact.COLOURS.get(i)}"></span><b>${Durations.rounded(parts.get(i).nanos())}</b> ${parts.get(i).name()}</li>
+        <li><span style="background:${Impact.colour(parts, i)}"></span><b>${Durations.rounded(parts.get(i).nanos())}</b> ${parts.get(i).name()}</li>
       @endfor
       </ul>
     @endif

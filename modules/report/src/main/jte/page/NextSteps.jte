@@ -4,7 +4,7 @@
 @if(page.result().header().driver().isEmpty())<p>Run these commands in this page's folder.</p>@endif
 <ul>
 @for(var command : NextSteps.of(page.result()).entrySet())
-  <li>${command.getKey()}: <code>${command.getValue()}</code></li>
+  <li>${command.getKey()}: @template.page.Command(command.getValue())</li>
 @endfor
 @for(var account : Account.of(page.result()))
   !{var suffix = PictureFiles.suffix(page.result(), account.variant()); var folder = page.folder(account);}

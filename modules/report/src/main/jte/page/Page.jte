@@ -38,8 +38,9 @@ table{border-collapse:collapse;font-size:14px;margin:6px 0}
 th,td{padding:3px 9px;text-align:left;border-bottom:1px solid var(--rule);vertical-align:top}th{background:var(--raised)}
 td.n,th.n{text-align:right;font-variant-numeric:tabular-nums;white-space:nowrap}.group{border-left:2px solid #9fb3c8}
 .bad,td.broken{color:var(--bad-ink);font-weight:bold}td.unknown{color:var(--doubt-ink);font-weight:bold}
+code span{display:inline-block}td{overflow-wrap:break-word}td.text,td.broken{overflow-wrap:anywhere}
 td:has(>code){min-width:170px}td.felt{background:var(--felt)}td.errors{background:var(--bad)}
-tr.timeline td{background:var(--raised);font-weight:bold}tr.clients td{color:var(--bad-ink)}
+tr.timeline td{background:var(--raised);font-weight:bold}tr.failed td{background:var(--bad);font-weight:bold}tr.clients td{color:var(--bad-ink)}
 .verdict{margin:10px 0;max-width:none;padding:8px 14px;border-radius:6px;font-size:17px;background:var(--good);color:var(--good-ink)}
 .verdict.failed{background:var(--bad);color:var(--bad-ink)}
 .verdict.inconclusive,.verdict.interrupted{background:var(--doubt);color:var(--doubt-ink)}
@@ -51,6 +52,11 @@ svg{filter:invert(.91) hue-rotate(180deg)}}
 th.n{white-space:normal}.witness code{overflow-wrap:break-word}}
 @media screen and (max-width:760px){.for-wide{display:none}.for-narrow{display:block;max-width:520px}
 .chart::before{content:"Scroll sideways for the whole chart →";color:var(--pale);font-size:12px}}
+@media screen and (max-width:760px){.cards tr:first-child{display:none}.cards,.cards tbody,.cards tr{display:block}
+.cards tr{padding:6px 0;border-bottom:1px solid var(--rule)}.cards td,.cards td.n{display:block;border:0;padding:1px 0;text-align:left;white-space:normal;overflow-wrap:anywhere}
+.cards td:empty{display:none}td[data-head]::before{content:attr(data-head) ": ";color:var(--pale);font-weight:normal}
+.figures,.figures tbody{display:block}.figures tr{display:grid;grid-template-columns:repeat(6,1fr)}.figures tr>:not(.n){grid-column:1/-1;border:0;overflow-wrap:anywhere}
+.figures td[rowspan]{font-weight:bold;padding-top:8px}.figures th:not(.n),.figures td:empty:not(.n){display:none}.figures .n{padding:3px 2px}}
 @media print{body{font-size:11px}main{max-width:none;padding:0}table{font-size:10px}h1{font-size:20px}h2{font-size:15px;margin-top:20px}
 h2,h3{break-after:avoid}svg,tr{break-inside:avoid}nav,summary{display:none}.wide,.chart{overflow:visible}.chart svg{min-width:0}th,td{padding:2px 5px}}
 ${rules}

@@ -4,7 +4,7 @@
 @param List<VariantResult> variants
 @param List<PhaseTable> phases
 !{var span = PhaseTable.FIGURES.size(); var first = variants.size() > 1 ? "n group" : "n";}
-<div class="wide"><table cellpadding="4">
+<div class="wide"><table cellpadding="4" class="${variants.size() == 1 ? "figures" : null}">
 @if(variants.size() > 1)
   <tr><th></th><th></th>@for(var one : variants)<th class="group" colspan="${span}">${one.variant().label()}</th>@endfor</tr>
 @endif

@@ -9,11 +9,11 @@
 @for(var variant : variants)
   @if(!variant.traffic().errors().isEmpty())
     <h3>Errors${new Account(variant).label(", ", "")}</h3>
-    <div class="wide"><table cellpadding="4">
+    <div class="wide"><table cellpadding="4" class="cards">
     <tr><th>load</th><th>operations</th><th>first due</th><th>last due</th><th>first message</th></tr>
     @for(var error : variant.traffic().errors())
-      <tr><td>${error.load()}</td><td class="n">${error.count()}</td><td class="n">${Durations.exact(error.firstDueAtNanos())}</td>
-        <td class="n">${Durations.exact(error.lastDueAtNanos())}</td><td>${error.text()}</td></tr>
+      <tr><td>${error.load()}</td><td class="n" data-head="operations">${error.count()}</td><td class="n" data-head="first due">${Durations.exact(error.firstDueAtNanos())}</td>
+        <td class="n" data-head="last due">${Durations.exact(error.lastDueAtNanos())}</td><td>${error.text()}</td></tr>
     @endfor
     </table></div>
   @endif

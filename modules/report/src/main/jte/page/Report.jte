@@ -80,7 +80,7 @@
     <div class="wide"><table cellpadding="3">
     @for(var line : stories.get(i))
       !{var voice = line.voice().word();}
-      <tr class="${voice}"><td nowrap class="n">${Durations.exact(line.atNanos())}</td><td>${voice}</td><td>${line.text()}</td></tr>
+      <tr class="${voice}"><td nowrap class="n">${Durations.exact(line.atNanos())}</td><td>${voice}</td><td class="text">${line.text()}</td></tr>
     @endfor
     </table></div>
   @endfor

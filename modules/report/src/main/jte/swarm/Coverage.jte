@@ -1,3 +1,4 @@
+@import io.biplane.report.outline.FailureWords
 @import gg.jte.support.ForSupport
 @import io.biplane.testbed.result.ChangesSeen
 @import java.util.stream.Stream

@@ -1,3 +1,4 @@
+@import io.biplane.report.outline.FailureWords
 @import io.biplane.report.outline.Durations
 @import io.biplane.report.page.Html
 @import io.biplane.report.picture.OutagePicture
@@ -14,21 +15,26 @@
 @if(!missed.isEmpty())
   <p>Too little coverage:</p><ul>@for(var floor : missed)<li>${page.withOwnCommands(floor)}</li>@endfor</ul>
 @endif
+@if(!worst.isEmpty())
+  !{var run = worst.getFirst(); var outage = run.run().filter(whole -> !whole.isStopped() && whole.outageNanos() > 0);}
+  <p><b>Worst seed: @template.swarm.Seed(swarm, run)</b>, ${SwarmPage.word(run.verdict())}${FailureWords.worstOf(run).map(text -> ": " + text).orElse("")}${outage.map(whole -> Html.format("; longest outage %.1f s", whole.outageNanos() / 1e9)).orElse("")}.
+  Replay it with @template.page.Command(SwarmFiles.replayCommand(swarm, run))</p>
+@endif
 <p class="meta">Run the commands in this page's folder.<br>seeds ${swarm.seeds()} · build ${swarm.files().getFirst().header().buildId()} ·
 <a href="results.jsonl">every run</a> · <a href="seeds.tsv">as a table</a> · <a href="summary.json">these figures as JSON</a></p>
 <nav>@if(!failures.isEmpty())<a href="#failures">Failures</a>@endif<a href="#distributions">Distributions</a><a href="#worst">Worst seeds</a>
 <a href="#verdicts">What the verdicts mean</a><a href="#coverage">Coverage</a></nav>
 @if(!failures.isEmpty())
   <h2 id="failures">Failures</h2>
-  <div class="wide"><table><tr><th>failure</th><th class="n">runs</th><th>seeds</th><th>replay command of the first</th></tr>
+  <div class="wide"><table class="cards"><tr><th>failure</th><th class="n">runs</th><th>seeds</th><th>replay command of the first</th></tr>
   @for(var failure : failures.keySet())
     @for(var runs : swarm.byFile(failures.get(failure)))
       !{var variants = String.join("; ", runs.stream().flatMap(run -> run.brokenVariants().stream()).distinct().toList());}
       !{var words = swarm.prefixOf(swarm.file(runs.getFirst())) + FailureWords.of(failure, runs) + (variants.isEmpty() ? "" : ", with " + variants);}
       <tr><td class="broken">${words}@for(var other : Swarm.alsoBroken(runs).entrySet())<br>also failed, in ${other.getValue()}: ${FailureWords.of(other.getKey(), runs)}@endfor</td>
-      <td class="n">${runs.size()}</td>
-      <td>@for(int i = 0; i < Math.min(runs.size(), SwarmPage.SEEDS_NAMED_MAX); i++)${i == 0 ? "" : ", "}@template.swarm.Seed(swarm, runs.get(i))${SwarmPage.mark(runs.get(i))}@endfor${runs.size() > SwarmPage.SEEDS_NAMED_MAX ? ", …" : ""}</td>
-      <td><code>${SwarmFiles.replayCommand(swarm, runs.getFirst())}</code></td></tr>
+      <td class="n" data-head="runs">${runs.size()}</td>
+      <td data-head="seeds">@for(int i = 0; i < Math.min(runs.size(), SwarmPage.SEEDS_NAMED_MAX); i++)${i == 0 ? "" : ", "}@template.swarm.Seed(swarm, runs.get(i))${SwarmPage.mark(runs.get(i))}@endfor${runs.size() > SwarmPage.SEEDS_NAMED_MAX ? ", …" : ""}</td>
+      <td>@template.page.Command(SwarmFiles.replayCommand(swarm, runs.getFirst()))</td></tr>
     @endfor
   @endfor
   </table></div>
@@ -55,20 +61,20 @@
   <h3>Outages by phase</h3>
   <p>Runs by the longest time in which a load had no answer. An outage counts in each phase with the part that lies there,
   and for each of several faults at once.</p>
-  <div class="wide"><table><tr><th>phase</th><th>$unsafe{OutageTable.bins()}</th><th class="n">longest</th><th>replay command</th></tr>
+  <div class="wide"><table class="cards"><tr><th>phase</th><th>$unsafe{OutageTable.bins()}</th><th class="n">longest</th><th>replay command</th></tr>
   @for(var phase : phases)
     <tr><td>${phase.phase()}</td><td>$unsafe{OutageTable.histogram(phase)}</td>
-    <td class="n">${phase.longestNanos() > 0 ? Durations.exact(phase.longestNanos()) : "none"}</td>
-    <td>@if(phase.longestNanos() > 0)<code>${SwarmFiles.replayCommand(swarm, phase.longest())}</code>@endif</td></tr>
+    <td class="n" data-head="longest">${phase.longestNanos() > 0 ? Durations.exact(phase.longestNanos()) : "none"}</td>
+    <td>@if(phase.longestNanos() > 0)@template.page.Command(SwarmFiles.replayCommand(swarm, phase.longest()))@endif</td></tr>
   @endfor
   </table></div>
 @endif
 <h2 id="worst">Worst seeds</h2>
-<div class="wide"><table><tr><th class="n">seed</th><th>verdict</th><th class="n">longest outage</th><th>faults</th><th>replay command</th></tr>
+<div class="wide"><table class="cards"><tr><th class="n">seed</th><th>verdict</th><th class="n">longest outage</th><th>faults</th><th>replay command</th></tr>
 @for(var run : worst)
   !{var outage = run.run().filter(whole -> !whole.isStopped()).map(whole -> Html.format("%.3f s", whole.outageNanos() / 1e9));}
-  <tr><td class="n">@template.swarm.Seed(swarm, run)</td><td>${SwarmPage.word(run.verdict())}</td><td class="n">${outage.orElse("it has not ended")}</td>
-  <td>${RunLines.faults(run.reach().faults())}</td><td><code>${SwarmFiles.replayCommand(swarm, run)}</code></td></tr>
+  <tr><td class="n" data-head="seed">@template.swarm.Seed(swarm, run)</td><td>${SwarmPage.word(run.verdict())}</td><td class="n" data-head="longest outage">${outage.orElse("it has not ended")}</td>
+  <td data-head="faults">${RunLines.faults(run.reach().faults())}</td><td>@template.page.Command(SwarmFiles.replayCommand(swarm, run))</td></tr>
 @endfor
 </table></div>
 <p>${page.shared("these", worst)}</p>

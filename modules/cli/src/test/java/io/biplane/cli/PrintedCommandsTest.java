@@ -75,7 +75,7 @@ class PrintedCommandsTest {
     }
 
     private static List<String> commandsOn(Path page) throws Exception {
-        return commands(ON_PAGE, Files.readString(page)).stream()
+        return commands(ON_PAGE, Files.readString(page).replaceAll("</?span>", "")).stream()
                 .map(html ->
                         html.replace("&#39;", "'").replace("&quot;", "\"").replace("&amp;", "&"))
                 .toList();

@@ -224,7 +224,9 @@ public class StoppedRunTest {
 
         assertThat(latest().resolve("report.html"))
                 .content()
-                .contains("biplane explain . --at 0.300s", "--step --from 0.200s --until 0.301s");
+                .contains(
+                        "biplane explain . <span>--at 0.300s",
+                        "<span>--step</span> <span>--from 0.200s</span> <span>--until 0.301s");
     }
 
     @Test

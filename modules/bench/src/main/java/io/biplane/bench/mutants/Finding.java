@@ -1,5 +1,7 @@
 package io.biplane.bench.mutants;
 
+import io.biplane.runner.sweep.FailureClass;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -83,7 +85,8 @@ record Finding(
     String words() {
         return bug + ": "
                 + (isFound()
-                        ? "seed " + caught.seed() + ", " + seconds + " s: " + caught.worst()
+                        ? "seed " + caught.seed() + ", " + seconds + " s: "
+                                + FailureClass.inWords(caught.worst())
                                 + shrunk.map(small -> "; " + small.words()).orElse("")
                         : "not found by " + seeds + " seeds in " + seconds + " s; " + reached
                                 + " met it");

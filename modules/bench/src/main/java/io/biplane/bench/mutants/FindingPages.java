@@ -1,6 +1,7 @@
 package io.biplane.bench.mutants;
 
 import io.biplane.bench.figure.Median;
+import io.biplane.runner.sweep.FailureClass;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +56,7 @@ record FindingPages(Findings findings, List<PlantedBug> catalogue) {
         }
         Finding finding = known.get();
         String caught = finding.isFound()
-                ? "`" + cell(finding.caught().worst()) + "`"
+                ? "`" + cell(FailureClass.inWords(finding.caught().worst())) + "`"
                 : "**nothing** (" + finding.reached() + " seeds met it): "
                         + (bug.survives().isEmpty() ? "not classified yet" : bug.survives());
         String shrunk = finding.shrunk()

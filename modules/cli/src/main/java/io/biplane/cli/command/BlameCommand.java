@@ -10,6 +10,7 @@ import io.biplane.cli.flags.ScenarioFlags;
 import io.biplane.report.console.Style;
 import io.biplane.report.picture.BlamePicture;
 import io.biplane.runner.api.ShellWord;
+import io.biplane.runner.sweep.FailureClass;
 import io.biplane.scenario.language.InvalidScenario;
 import io.biplane.scenario.language.grammar.KeyPath;
 import io.biplane.scenario.language.grammar.ScenarioKeys;
@@ -211,7 +212,7 @@ public final class BlameCommand implements Callable<Integer> {
     private static String draw(Blame blame) {
         return BlamePicture.draw(
                 blame.verdict(),
-                blame.failure().toString(),
+                FailureClass.inWords(blame.failure().toString()),
                 blame.moments(),
                 blame.around().faults());
     }

@@ -7,7 +7,7 @@ import io.biplane.clustered.lease.Leases;
 import io.biplane.clustered.message.ToWorker;
 import io.biplane.report.console.Annotations;
 import io.biplane.report.console.SwarmConsole;
-import io.biplane.report.swarm.FailureWords;
+import io.biplane.report.outline.FailureWords;
 import io.biplane.report.swarm.SwarmFiles;
 import io.biplane.runner.api.ScenarioEngine;
 import io.biplane.runner.api.ShellWord;

@@ -101,7 +101,7 @@ class BlamedInvariantTest {
         assertThat(blame("2s", BlamedInvariantTest::withTwoMistakes))
                 .contains(
                         "0.000s    1 of 4 ",
-                        "not counted: 3 futures fail in another way: power_off n# is not survived\n");
+                        "not counted: 3 futures fail in another way: power_off a node is not survived\n");
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.biplane.testbed.result.Phase;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -122,7 +123,7 @@ record Parts(VariantResult result, Scenario scenario, long endNanos) {
     }
 
     /** When it was due; but what is under way when a step fires in a calm belongs to that step. */
-    long belongsTo(Operation operation) {
+    long belongsTo(Operation operation, Supplier<Stream<Operation>> all) {
         Optional<FaultWindow> next = result.course().faults().stream()
                 .filter(fault -> !fault.isMark() && fault.fromNanos() < endNanos)
                 .filter(fault -> fault.fromNanos() > operation.dueAt())
@@ -140,8 +141,17 @@ record Parts(VariantResult result, Scenario scenario, long endNanos) {
                                 && next.get().fromNanos() - operation.dueAt() > 100_000_000L)
                         && next.get().fromNanos() <= operation.doneAt()
                         && next.get().fromNanos() - operation.dueAt() < SECOND
+                        && !isSilent(operation.load(), next.get().fromNanos(), all)
                 ? next.get().fromNanos()
                 : operation.dueAt();
+    }
+
+    private static boolean isSilent(String load, long at, Supplier<Stream<Operation>> all) {
+        List<Operation> recent = all.get()
+                .filter(one -> one.load().equals(load) && one.doneAt() >= at - SECOND)
+                .toList();
+        return recent.stream().noneMatch(one -> one.isOk() && one.doneAt() < at)
+                && recent.stream().anyMatch(one -> one.dueAt() <= at - SECOND);
     }
 
     private long calmFrom(FaultWindow step) {

@@ -131,9 +131,11 @@ record Readings(Account account, Parts parts) {
             boolean goesOn = metric.unit() == Metric.Unit.DURATION
                     ? rest > 0
                     : rest > Parts.SECOND && !one.isOk();
-            if (part.has(parts.belongsTo(one))) {
+            if (part.has(parts.belongsTo(one, this::all))) {
                 counting.add(one);
-            } else if (isClosed(metric) && goesOn && parts.belongsTo(one) < part.from()) {
+            } else if (isClosed(metric)
+                    && goesOn
+                    && parts.belongsTo(one, this::all) < part.from()) {
                 counting.add(one.from(part.from()));
             }
         }

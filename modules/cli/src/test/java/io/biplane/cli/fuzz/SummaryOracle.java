@@ -88,8 +88,9 @@ final class SummaryOracle {
     // ---- counts and latencies
 
     private void totals(String where, List<OperationTotal> totals, Part part) {
-        List<Operation> all =
-                readings.all().filter(one -> part.has(parts.belongsTo(one))).toList();
+        List<Operation> all = readings.all()
+                .filter(one -> part.has(parts.belongsTo(one, readings::all)))
+                .toList();
         long told =
                 totals.stream().mapToLong(total -> total.ok() + total.errors()).sum();
         expect(where + ": operations", all.size(), told);

@@ -82,7 +82,8 @@ final class SweepCommandTest {
         assertThat(sweep("a", "200ms..800ms:200ms")).as(session.err()).isZero();
 
         assertThat(session.out())
-                .contains("2 of 4 values pass with every seed: 200ms, 400ms.")
+                .containsIgnoringWhitespaces(
+                        "2 of 4 values of timeline.still.for pass with every seed: 200ms, 400ms. The smallest that passes is 200ms, the largest 400ms. With 600ms, 800ms, this fails: kv.max < 500ms during still.")
                 .containsPattern("800ms +0 of 2 +.*kv.max < 500ms during still")
                 .contains("--set timeline.still.for=600ms");
         List<List<String>> rows = read("a/latest/sweep.csv")

@@ -414,7 +414,7 @@ record FaultWindows(List<FaultWindow> steps) {
         return new Cause(
                 Kind.STEP,
                 step.fromNanos(),
-                "that was the timeline's " + step.label() + " at "
+                "the cause was the step \"" + step.label() + "\" at "
                         + Troubles.seconds(step.fromNanos()));
     }
 }

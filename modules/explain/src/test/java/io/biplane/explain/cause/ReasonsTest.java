@@ -76,7 +76,7 @@ class ReasonsTest {
                         "where the range is had to be looked up in system.meta",
                         "nobody could serve system.meta from 2.0 s to 7.0 s",
                         "n2, which held its lease, was killed at 2.0 s",
-                        "that was the timeline's kill n2 at 2.0 s",
+                        "the cause was the step \"kill n2\" at 2.0 s",
                         "n3 took over at 7.0 s");
     }
 

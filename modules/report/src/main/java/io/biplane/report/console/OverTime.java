@@ -1,5 +1,6 @@
 package io.biplane.report.console;
 
+import io.biplane.report.outline.ClientFigures;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.detail.RawSample;
 import io.biplane.testbed.result.FaultWindow;
@@ -52,6 +53,11 @@ final class OverTime {
                 .map(total -> total.load())
                 .distinct()
                 .forEach(this::load);
+        if (ClientFigures.warmUpNanos(variant) > 0) {
+            row(
+                    "warm-up, left out",
+                    "=".repeat(Math.max(1, column(ClientFigures.warmUpNanos(variant)))));
+        }
         variant.course().faults().stream().limit(STEPS_MAX).forEach(this::step);
         int more = variant.course().faults().size() - STEPS_MAX;
         if (more > 0) {
@@ -107,8 +113,11 @@ final class OverTime {
     }
 
     private Curve curve(Predicate<RawSample> isMeant, int columns) {
+        long warmAtNanos = ClientFigures.warmUpNanos(variant);
         Map<Long, List<RawSample>> due = variant.details().operations().stream()
-                .filter(sample -> isMeant.test(sample) && sample.dueAtNanos() < endNanos)
+                .filter(sample -> isMeant.test(sample)
+                        && sample.dueAtNanos() >= warmAtNanos
+                        && sample.dueAtNanos() < endNanos)
                 .collect(Collectors.groupingBy(
                         sample -> Math.max(0, sample.dueAtNanos()) * columns / endNanos,
                         TreeMap::new,

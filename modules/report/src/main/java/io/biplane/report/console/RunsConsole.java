@@ -88,7 +88,7 @@ public class RunsConsole {
                             cells,
                             row.name(),
                             row.text().apply(over.min().value()),
-                            row.text().apply(over.percentile(50).value()),
+                            row.text().apply(over.median()),
                             row.text().apply(over.percentile(90).value()),
                             row.text().apply(over.percentile(99).value()),
                             row.text().apply(over.max().value()),

@@ -40,7 +40,7 @@ public final class ShortSummary {
     private static final int LINES_MAX = 32;
 
     private static final int HEADLINE_LINES_MAX = 3;
-    private static final int ENTRY_LINES_MAX = 3;
+    private static final int ENTRY_LINES_MAX = 8;
     private static final int PASSED_LINES_MAX = 9;
     private static final int PASSED_THRESHOLDS_MAX = 10;
     private static final int CAUSE_LINES_MAX = 5;

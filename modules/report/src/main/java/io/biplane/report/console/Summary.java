@@ -298,7 +298,12 @@ public final class Summary {
         if (!all.isEmpty()) {
             block(title);
         }
-        int width = all.stream().mapToInt(one -> one.name().length()).max().orElse(0);
+        // A long query does not push the other rows to the right.
+        int width = all.stream()
+                .mapToInt(one -> one.name().length())
+                .filter(length -> length <= Screen.COLUMNS / 2)
+                .max()
+                .orElse(1);
         for (Expectation one : all) {
             String at = one.outcome() == Outcome.BROKEN && one.atNanos().isPresent()
                     ? Rows.format(

@@ -1,6 +1,6 @@
 package io.biplane.report.console;
 
-import io.biplane.report.swarm.FailureWords;
+import io.biplane.report.outline.FailureWords;
 import io.biplane.runner.swarm.BuggifyCoverage;
 import io.biplane.runner.swarm.ChangeCoverage;
 import io.biplane.runner.swarm.Floors;

@@ -2,6 +2,7 @@ package io.biplane.report.console;
 
 import io.biplane.report.sweep.ValueTable;
 import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.sweep.FailureClass;
 import io.biplane.runner.sweep.SeedRun;
 import io.biplane.runner.sweep.Sweep;
 import io.biplane.runner.sweep.ValueSweep;
@@ -83,8 +84,9 @@ public final class SweepConsole extends RunsConsole {
         List<OfExpectation> stopped = sweep.stops();
         if (!stopped.isEmpty()) {
             block("STOPPED   before the remaining checks");
-            stopped.forEach(stop ->
-                    item(style.sign(Outcome.BROKEN), stop.name() + "   " + seeds(stop.broken())));
+            stopped.forEach(stop -> item(
+                    style.sign(Outcome.BROKEN),
+                    FailureClass.inWords(stop.name()) + "   " + seeds(stop.broken())));
         }
         for (VariantStatistics variant : sweep.variants()) {
             String label = variant.label().isEmpty() ? "" : "   " + variant.label();
@@ -133,7 +135,8 @@ public final class SweepConsole extends RunsConsole {
                             failures.get(i)));
         }
         line("");
-        plain(sweep.answer());
+        Screen.wrap(ValueTable.answer(sweep), Screen.COLUMNS, Integer.MAX_VALUE)
+                .forEach(this::plain);
         line("");
         line("  " + style.verdict(sweep.verdict())
                 + Rows.format("   in %.1fs wall", wallNanos / 1e9));

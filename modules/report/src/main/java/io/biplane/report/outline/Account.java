@@ -1,5 +1,6 @@
 package io.biplane.report.outline;
 
+import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.StepOutcome;
 import io.biplane.runner.api.VariantResult;
@@ -72,9 +73,23 @@ public record Account(VariantResult variant) {
         return chain.isEmpty() ? "" : "Why: " + Cause.words(chain) + ".";
     }
 
-    /** The slowest operation that a step caused. */
+    /** The first check under {@code always} that failed, other than that on lost ranges. */
+    public Optional<Expectation> violation() {
+        return failures().stream()
+                .filter(one -> one.check()
+                        .filter(check -> check.kind() == CheckResult.Kind.ALWAYS
+                                && !check.name().equals(CheckResult.NO_LOST_RANGES))
+                        .isPresent())
+                .findFirst();
+    }
+
+    /**
+     * The slowest operation that a step caused. None beside a violation, as whose cause that step
+     * would be read.
+     */
     public Optional<Explained> spike() {
         return variant.details().explanations().slowest().stream()
+                .filter(_ -> violation().isEmpty())
                 .filter(one ->
                         one.chain().stream().anyMatch(cause -> cause.kind() == Cause.Kind.STEP))
                 .max(Comparator.comparingLong(one -> one.path().operation().responseNanos()));

@@ -1,11 +1,9 @@
 package io.biplane.report.outline;
 
-import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.detail.Cause;
 import io.biplane.testbed.result.ErrorTotal;
 import io.biplane.testbed.result.FaultWindow;
-import io.biplane.testbed.result.Outcome;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -31,14 +29,13 @@ final class Culprit {
     }
 
     /**
-     * The step behind the longest outage, or else the most frequent error, a failed check, or the
-     * slowest operation. Without any of these it is the first step.
+     * The step behind the longest outage, or else the most frequent error, or the slowest
+     * operation. Without any of these it is the first step.
      */
     static Optional<FaultWindow> of(VariantResult variant) {
         Culprit culprit = new Culprit(variant);
         return culprit.ofOutage()
                 .or(culprit::ofErrors)
-                .or(culprit::ofFailedCheck)
                 .or(culprit::ofSlowest)
                 .or(() -> culprit.steps.stream().findFirst());
     }
@@ -54,17 +51,6 @@ final class Culprit {
                 .filter(error -> !error.text().startsWith(CONFLICT))
                 .max(Comparator.comparingLong(ErrorTotal::count))
                 .flatMap(error -> lastBy(error.firstDueAtNanos()));
-    }
-
-    /** A violation that only the final reads show has no time within the run. */
-    private Optional<FaultWindow> ofFailedCheck() {
-        return variant.findings().checks().stream()
-                .filter(check ->
-                        check.outcome() == Outcome.BROKEN && check.kind() != CheckResult.Kind.STEP)
-                .flatMap(check -> check.atNanos().stream().boxed())
-                .filter(atNanos -> atNanos <= variant.trace().endedAtNanos())
-                .min(Comparator.naturalOrder())
-                .flatMap(this::lastBy);
     }
 
     private Optional<FaultWindow> ofSlowest() {

@@ -43,7 +43,7 @@ public final class Headline {
             return "The run ended before the cluster was set up.";
         }
         Headline headline = new Headline(result);
-        return headline.loss() + headline.step() + headline.errors() + "."
+        return headline.loss() + headline.violation() + headline.step() + headline.errors() + "."
                 + headline.failover().orElseGet(headline::peak);
     }
 
@@ -57,6 +57,20 @@ public final class Headline {
                                         ? ""
                                         : " with " + unmet.account().label())
                                 + ". "))
+                .findFirst()
+                .orElse("");
+    }
+
+    /** In a sentence of its own, because no step is known to have caused it. */
+    private String violation() {
+        return Account.of(result).stream()
+                .flatMap(account -> account
+                        .violation()
+                        .map(one -> (one.name().startsWith("sql(")
+                                        ? "An SQL invariant"
+                                        : "The check " + one.name())
+                                + " failed" + account.label(" with ", "") + ". ")
+                        .stream())
                 .findFirst()
                 .orElse("");
     }

@@ -39,8 +39,8 @@ public final class LostQuorums {
     private record Loss(long fromNanos, long untilNanos) {}
 
     /**
-     * Such as {@code main.kv/2, main.kv/5 lost their quorum at 3.0 s and never recovered}. Those
-     * that never recovered come first, then the longest.
+     * Such as {@code main.kv/2 to /5 lost their quorum at 3.0 s and never recovered}. Those that
+     * never recovered come first, then the longest.
      */
     static List<Story.Line> of(VariantResult variant) {
         List<Outage> outages = new Account(variant).outages();
@@ -67,12 +67,12 @@ public final class LostQuorums {
             lines.add(new Story.Line(
                     variant.trace().endedAtNanos(),
                     Story.Voice.CLUSTER,
-                    Outage.listed(unseen) + " had no quorum at the end"));
+                    Outage.inShort(unseen) + " had no quorum at the end"));
         }
         losses.forEach((loss, ranges) -> lines.add(new Story.Line(
                 loss.fromNanos,
                 Story.Voice.CLUSTER,
-                Outage.listed(ranges.stream().sorted().toList())
+                Outage.inShort(ranges)
                         + (ranges.size() == 1 ? " lost its" : " lost their") + " quorum at "
                         + Durations.seconds(loss.fromNanos)
                         + (loss.untilNanos == Long.MAX_VALUE

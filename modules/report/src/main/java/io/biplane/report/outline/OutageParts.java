@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 
 /** Splits an outage into consecutive parts that add up to it. */
 public final class OutageParts {
-    public record Part(String name, long nanos) {}
+    /** @param isOpen whether the run ended in it */
+    public record Part(String name, long nanos, boolean isOpen) {}
 
     /** The end of a part. */
     private record Milestone(String name, long atNanos) {}
@@ -38,15 +39,16 @@ public final class OutageParts {
         for (Milestone milestone : milestones) {
             long atNanos = Math.min(milestone.atNanos(), outage.untilNanos());
             if (atNanos > reachedNanos) {
-                parts.add(new Part(milestone.name(), atNanos - reachedNanos));
+                parts.add(new Part(milestone.name(), atNanos - reachedNanos, false));
                 reachedNanos = atNanos;
             }
         }
         if (!parts.isEmpty() && reachedNanos < outage.untilNanos()) {
             boolean isOver = outage.untilNanos() < variant.trace().endedAtNanos();
             parts.add(new Part(
-                    isOver ? "until the first answer" : "until the end of the run",
-                    outage.untilNanos() - reachedNanos));
+                    isOver ? "until the first answer" : "without recovery, to the run's end",
+                    outage.untilNanos() - reachedNanos,
+                    !isOver));
         }
         return parts;
     }
@@ -69,10 +71,10 @@ public final class OutageParts {
                             long firedNanos = rto.fromNanos() + parts.detectionNanos();
                             long readyNanos = firedNanos + parts.failoverNanos();
                             return List.of(
-                                    new Milestone("detection, until the step fired", firedNanos),
-                                    new Milestone("the step's " + kind, readyNanos),
+                                    new Milestone("until the " + kind + " began", firedNanos),
+                                    new Milestone("for the " + kind, readyNanos),
                                     new Milestone(
-                                            "the step's start of service",
+                                            "to start the service",
                                             readyNanos + parts.serviceNanos()));
                         }))
                 .orElse(List.of());

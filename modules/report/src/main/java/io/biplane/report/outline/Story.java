@@ -63,7 +63,8 @@ public final class Story {
     public enum Voice {
         TIMELINE("timeline"),
         CLUSTER("cluster"),
-        CLIENT("clients");
+        CLIENT("clients"),
+        CHECK("failed");
 
         private final String word;
 
@@ -91,18 +92,32 @@ public final class Story {
     public static List<Line> of(VariantResult variant) {
         Story story = new Story(variant);
         story.steps();
-        story.gaps(Lane.Kind.LEASE, "no node may serve");
-        story.gaps(Lane.Kind.LEADER, "no node leads the Raft group of");
+        story.gaps(Lane.Kind.LEASE, "leaseholder");
+        story.gaps(Lane.Kind.LEADER, "Raft leader");
         story.lines.addAll(LostQuorums.of(variant));
         story.selfEnded();
         story.descriptorLeases();
         story.clients();
+        story.failures();
         story.lines.sort(Comparator.comparingLong(Line::atNanos).thenComparing(Line::voice));
         return List.copyOf(story.lines);
     }
 
     private void say(long atNanos, Voice voice, String text) {
         lines.add(new Line(atNanos, voice, text));
+    }
+
+    /** What a step demanded of itself stands beside that step. */
+    private void failures() {
+        new Account(variant)
+                .failures().stream()
+                        .filter(one -> one.check()
+                                .filter(check -> check.name().startsWith("step "))
+                                .isEmpty())
+                        .forEach(one -> say(
+                                one.atNanos().orElse(variant.trace().endedAtNanos()),
+                                Voice.CHECK,
+                                one.name() + ": " + one.seen()));
     }
 
     private void steps() {
@@ -131,13 +146,13 @@ public final class Story {
                 ? Optional.of(Durations.length(endOf(step) - step.fromNanos()))
                 : Optional.empty();
         if (step.healedNanos().isEmpty()) {
-            return whole.map(length -> ", over after " + length).orElse(", until the end");
+            return whole.map(length -> ", lasted " + length).orElse(", lasted to the run's end");
         }
         return ", healed after "
                 + Durations.length(step.healedNanos().getAsLong() - step.fromNanos())
-                + whole.map(length -> "; its nodes then start up, and serve again " + length
-                                + " after the fault began")
-                        .orElse("; a node is not back by the end");
+                + whole.map(length ->
+                                "; its nodes served again " + length + " after the fault began")
+                        .orElse("; a node was still down at the run's end");
     }
 
     /**
@@ -362,7 +377,7 @@ public final class Story {
         }
     }
 
-    private void gaps(Lane.Kind kind, String nobody) {
+    private void gaps(Lane.Kind kind, String role) {
         List<Gap> gaps = new ArrayList<>();
         for (Lane lane : variant.course().lanes()) {
             if (lane.kind() == kind) {
@@ -377,7 +392,7 @@ public final class Story {
                     && gaps.get(end).fromNanos() - gaps.get(i).fromNanos() < TOGETHER_NANOS) {
                 end++;
             }
-            tell(gaps.subList(i, end), nobody);
+            tell(gaps.subList(i, end), role);
             i = end;
         }
     }
@@ -398,7 +413,7 @@ public final class Story {
     }
 
     /** Names the range that matters most to clients; a system range may be unserved for longer. */
-    private void tell(List<Gap> together, String nobody) {
+    private void tell(List<Gap> together, String role) {
         Gap named = together.stream()
                 .max(Comparator.comparing(this::isAwaited)
                         .thenComparing(this::isOfLoad)
@@ -406,21 +421,23 @@ public final class Story {
                 .orElseThrow();
         String who = named.next().isEmpty()
                 ? ", to the end of the run"
-                : ", until " + named.next() + " does at " + Durations.exact(named.untilNanos());
+                : ", until " + named.next() + " took over at "
+                        + Durations.exact(named.untilNanos());
         int count = together.size() - 1;
         String others = together.stream()
                 .filter(gap -> !gap.equals(named))
                 .max(Comparator.comparingLong(Gap::nanos))
                 .map(gap -> count == 1
-                        ? "; likewise " + gap.subject() + " for " + Durations.length(gap.nanos())
-                        : "; likewise " + count + " other ranges, for up to "
+                        ? "; the range " + gap.subject() + " had none for "
+                                + Durations.length(gap.nanos())
+                        : "; " + count + " other ranges had none for up to "
                                 + Durations.length(gap.nanos()))
                 .orElse("");
         say(
                 named.fromNanos(),
                 Voice.CLUSTER,
-                nobody + " " + named.subject() + " for " + Durations.length(named.nanos()) + who
-                        + others);
+                named.subject() + " had no " + role + " for " + Durations.length(named.nanos())
+                        + who + others);
     }
 
     private boolean isAwaited(Gap gap) {
@@ -456,7 +473,7 @@ public final class Story {
                             slowest.dueAtNanos(),
                             Voice.CLIENT,
                             load + ": the slowest successful operation, a " + slowest.operation()
-                                    + ", takes " + Durations.length(slowest.responseNanos())));
+                                    + ", took " + Durations.length(slowest.responseNanos())));
             errors(load, samples);
         });
     }
@@ -489,11 +506,10 @@ public final class Story {
                     Math.min(first.doneAtNanos(), variant.trace().endedAtNanos()),
                     Voice.CLIENT,
                     load + ": " + errors.size()
-                            + (errors.size() == 1 ? " operation does" : " operations do")
-                            + " not end ok (" + unknown
-                            + " unknown), the last "
+                            + (errors.size() == 1 ? " error (" : " errors (") + unknown
+                            + " with an unknown outcome), the last "
                             + (last.doneAtNanos() > variant.trace().endedAtNanos()
-                                    ? "without an answer when the run ends"
+                                    ? "still unanswered at the run's end"
                                     : "at " + Durations.exact(last.doneAtNanos())));
         }
     }

@@ -162,6 +162,6 @@ public final class StreamWords {
 
     private static String writes(long count) {
         return (count == 0 ? "no" : String.valueOf(count)) + " acknowledged write"
-                + (count == 1 ? "" : "s") + " of the loads";
+                + (count == 1 ? "" : "s");
     }
 }

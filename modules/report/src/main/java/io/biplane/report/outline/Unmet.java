@@ -2,18 +2,24 @@ package io.biplane.report.outline;
 
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.scenario.expect.SqlInvariant;
 import io.biplane.testbed.result.Outcome;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
-/** A check or a threshold that failed or could not be decided. */
-public record Unmet(Account account, Expectation expectation) {
+/**
+ * A check or a threshold that failed or could not be decided.
+ *
+ * @param query of an SQL invariant that has a name of its own
+ */
+public record Unmet(Account account, Expectation expectation, Optional<String> query) {
     /** Those of a run: failures first, and among them checks before thresholds. */
     public static List<Unmet> of(RunResult result) {
         return Account.of(result).stream()
-                .flatMap(account ->
-                        account.expectations().stream().map(one -> new Unmet(account, one)))
+                .flatMap(account -> account.expectations().stream()
+                        .map(one -> new Unmet(account, one, query(result, account, one))))
                 .filter(one -> one.expectation.outcome() != Outcome.HELD)
                 .sorted(Comparator.comparing(
                                 (Unmet one) -> one.expectation.outcome() != Outcome.BROKEN)
@@ -21,9 +27,21 @@ public record Unmet(Account account, Expectation expectation) {
                 .toList();
     }
 
+    private static Optional<String> query(RunResult result, Account account, Expectation one) {
+        return result.header().scenarios().stream()
+                .filter(scenario -> scenario.variant().equals(account.variant().variant()))
+                .flatMap(scenario -> scenario.expectations().always().stream())
+                .filter(check -> check.label().equals(one.name()))
+                .flatMap(check -> check.invariant().stream())
+                .filter(invariant -> invariant.name().isPresent())
+                .map(SqlInvariant::text)
+                .findFirst();
+    }
+
     /** What was expected, when it failed and what was seen. */
     public String text() {
-        return expectation.verdict() + account.label(" with ", "") + ": " + expectation.seen();
+        return expectation.verdict() + account.label(" with ", "") + ": " + expectation.seen()
+                + query.map(text -> ". The query is " + text).orElse("");
     }
 
     /**

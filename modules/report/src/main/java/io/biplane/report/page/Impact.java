@@ -2,6 +2,7 @@ package io.biplane.report.page;
 
 import io.biplane.report.outline.Account;
 import io.biplane.report.outline.Durations;
+import io.biplane.report.outline.OutageParts;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.scenario.model.ClusterSpec;
@@ -27,7 +28,12 @@ record Impact(RunResult result) {
     /** With more variants than this, only the worst is described. */
     private static final int VARIANTS_MAX = 2;
 
-    static final List<String> COLOURS = List.of("#d9730d", "#0967d2", "#2f9e44", "#8719e0");
+    /** None is green, because clients had no answer in any part. */
+    private static final List<String> COLOURS = List.of("#d9730d", "#0967d2", "#7b8794", "#8719e0");
+
+    static String colour(List<OutageParts.Part> parts, int index) {
+        return parts.get(index).isOpen() ? "#cf1124" : COLOURS.get(index);
+    }
 
     List<Account> described() {
         List<Account> all = Account.of(result);

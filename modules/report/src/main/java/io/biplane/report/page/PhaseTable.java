@@ -105,7 +105,7 @@ record PhaseTable(String phase, boolean isUsual, Map<String, List<List<Figure>>>
                 Optional<OperationTotal> before = usual.get(i)
                         .filter(_ -> !name.equals(Phase.WARM_UP))
                         .map(totals)
-                        .map(all -> all.get(operation));
+                        .flatMap(all -> baseline(all, operation));
                 row.add(phases.get(i)
                         .map(totals)
                         .map(all -> all.get(operation))
@@ -145,6 +145,16 @@ record PhaseTable(String phase, boolean isUsual, Map<String, List<List<Figure>>>
                 count >= COUNT_MIN && beforeNanos > 0 && nanos >= FELT_FACTOR * beforeNanos;
         return new Figure(
                 nanos == 0 ? "–" : Html.format("%.1f", nanos / 1e6), isFelt ? " felt" : "");
+    }
+
+    /** After a failover, a row has another virtual cluster's name than it had before. */
+    private static Optional<OperationTotal> baseline(
+            Map<String, OperationTotal> usual, String row) {
+        return Optional.ofNullable(usual.get(row))
+                .or(() -> usual.values().stream()
+                        .filter(total ->
+                                row.endsWith(": " + total.load() + " " + total.operation()))
+                        .findFirst());
     }
 
     private static String nameOf(OperationTotal total) {

@@ -74,6 +74,7 @@ public final class ComparePicture extends OperationPanels {
 
     @Override
     void panel(OperationTotal operation, double top) {
+        warmUp(top);
         scale.draw(svg, axis.left(), axis.right(), top);
         for (int i = 0; i < compared.size(); i++) {
             String points = FeltSeconds.curve(

@@ -1,5 +1,6 @@
 package io.biplane.report.picture;
 
+import io.biplane.report.outline.ClientFigures;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.detail.RawSample;
 
@@ -26,7 +27,8 @@ final class FeltSeconds {
      * One second.
      *
      * @param fromNanos its begin
-     * @param sorted latencies of what was not refused, as in the tables; ascending, in nanoseconds
+     * @param sorted latencies of what was due after the warm-up and not refused, as in the
+     *     headline; ascending, in nanoseconds
      * @param errors operations that did not end ok
      */
     record Second(long fromNanos, long[] sorted, int errors) {
@@ -67,9 +69,11 @@ final class FeltSeconds {
             }
         }
         List<Second> seconds = new ArrayList<>();
+        long warmAtNanos = ClientFigures.warmUpNanos(variant);
         bySecond.forEach((second, samples) -> {
             long[] latencies = samples.stream()
-                    .filter(sample -> sample.ending() != RawSample.Ending.FAIL)
+                    .filter(sample -> sample.ending() != RawSample.Ending.FAIL
+                            && sample.dueAtNanos() >= warmAtNanos)
                     .mapToLong(RawSample::responseNanos)
                     .toArray();
             Arrays.sort(latencies);

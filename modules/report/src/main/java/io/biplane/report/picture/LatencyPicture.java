@@ -9,6 +9,7 @@ import io.biplane.testbed.measure.Silences.Silence;
 import io.biplane.testbed.result.LatencySummary;
 import io.biplane.testbed.result.OperationTotal;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -99,6 +100,7 @@ public final class LatencyPicture extends OperationPanels {
 
     @Override
     void panel(OperationTotal operation, double top) {
+        warmUp(top);
         scale.draw(svg, axis.left(), axis.right(), top);
         List<FeltSeconds.Second> seconds = FeltSeconds.of(variant, samplesOf(operation));
         for (int i = PERCENTS.length - 1; i >= 0; i--) {
@@ -108,9 +110,10 @@ public final class LatencyPicture extends OperationPanels {
             }
         }
         double strip = top + PANEL + 4;
-        for (Silence silence : ClientOutages.of(variant, samplesOf(operation))) {
-            silence(silence, strip);
-        }
+        // Labels go where there is room, so the longest comes first.
+        ClientOutages.of(variant, samplesOf(operation)).stream()
+                .sorted(Comparator.comparingLong(Silence::nanos).reversed())
+                .forEach(silence -> silence(silence, strip));
         for (FeltSeconds.Second second : seconds) {
             if (second.errors() > 0) {
                 svg.path(

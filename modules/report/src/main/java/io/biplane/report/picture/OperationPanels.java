@@ -1,11 +1,13 @@
 package io.biplane.report.picture;
 
+import io.biplane.report.outline.ClientFigures;
 import io.biplane.report.svg.Lettering;
 import io.biplane.report.svg.Svg;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.testbed.result.OperationTotal;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Panels one below the other, one for each virtual cluster, load and operation, over one axis of
@@ -57,6 +59,33 @@ abstract class OperationPanels {
         return false;
     }
 
+    /** Shades the warm-up in a panel whose curves leave it out. */
+    final void warmUp(double top) {
+        long nanos = ClientFigures.warmUpNanos(variant);
+        if (nanos > 0) {
+            svg.rect(
+                    axis.left(),
+                    top,
+                    axis.x(nanos) - axis.left(),
+                    PANEL,
+                    "fill=\"#f7c948\" fill-opacity=\"0.3\"",
+                    "warm-up, left out of the curves, until " + TimeAxis.seconds(nanos));
+        }
+    }
+
+    /** The virtual clusters that served a load, in order of time. */
+    private List<String> servers(OperationTotal operation) {
+        return Stream.concat(
+                        Stream.of(operation),
+                        variant.traffic().phases().stream()
+                                .flatMap(phase -> phase.operations().stream()))
+                .filter(total -> total.load().equals(operation.load()))
+                .map(OperationTotal::virtualCluster)
+                .distinct()
+                .limit(2)
+                .toList();
+    }
+
     /** Words below the panel's name. */
     String unit() {
         return "";
@@ -85,8 +114,11 @@ abstract class OperationPanels {
                 y += 16;
                 name(y, operation.operation(), width, Lettering.BOLD);
             }
-            name(y + 16, operation.virtualCluster(), width, Lettering.PALE);
-            name(y + 32, unit(), width, Lettering.PALE);
+            for (String server : servers(operation)) {
+                y += 16;
+                name(y, server, width, Lettering.PALE);
+            }
+            name(y + 16, unit(), width, Lettering.PALE);
             panel(operation, top);
             top = bottom + GAP;
         }

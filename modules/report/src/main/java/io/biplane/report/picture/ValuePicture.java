@@ -7,22 +7,29 @@ import io.biplane.runner.sweep.ValueSweep;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.DoubleUnaryOperator;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /**
  * One metric against the values of a sweep: a line through the medians, and a bar from the minimum
- * to the maximum over the seeds. Values are evenly spaced, and those that do not pass are shaded.
+ * to the maximum over the seeds. Numbers are drawn to scale, and values that miss the chart's
+ * threshold are shaded.
  */
 @NullMarked
 public final class ValuePicture {
-    private static final double WIDTH = 540;
+    private static final double WIDTH = 440;
     private static final double LEFT = 70;
     private static final double RIGHT = 12;
     private static final double PLOT = 190;
     private static final double ROW = 16;
     private static final int TICKS_MAX = 5;
+    private static final double LOGARITHMIC_RATIO_MIN = 100;
     private static final String GRID = "stroke=\"#d9e2ec\"";
 
     private final Svg svg = new Svg();
@@ -30,6 +37,11 @@ public final class ValuePicture {
     private final ValueSweep.Series series;
     private final double top;
     private final double slot;
+
+    /** Of each value on the axis, from 0 to 1. */
+    private final List<Double> places;
+
+    private final boolean isLogarithmic;
     private final double tick;
     private final int tickCount;
 
@@ -39,6 +51,14 @@ public final class ValuePicture {
         this.top =
                 2 * ROW + (series.lines().containsKey("") ? 0 : series.lines().size() * ROW);
         this.slot = (WIDTH - LEFT - RIGHT) / sweep.points().size();
+        DoubleSummaryStatistics range =
+                sweep.amounts().stream().mapToDouble(one -> one).summaryStatistics();
+        this.isLogarithmic = range.getCount() > 2
+                && range.getMin() > 0
+                && range.getMax() >= LOGARITHMIC_RATIO_MIN * range.getMin();
+        DoubleUnaryOperator scale =
+                isLogarithmic ? StrictMath::log : DoubleUnaryOperator.identity();
+        this.places = places(sweep, scale);
         DoubleStream maxima = series.lines().values().stream()
                 .flatMap(List::stream)
                 .flatMap(Optional::stream)
@@ -71,8 +91,28 @@ public final class ValuePicture {
                 .orElse(least);
     }
 
+    private static List<Double> places(ValueSweep sweep, DoubleUnaryOperator scale) {
+        List<Double> raw = sweep.amounts().isEmpty()
+                ? IntStream.range(0, sweep.points().size())
+                        .asDoubleStream()
+                        .boxed()
+                        .toList()
+                : sweep.amounts().stream().map(scale::applyAsDouble).toList();
+        double least = Collections.min(raw);
+        double span = Collections.max(raw) - least;
+        return raw.stream().map(one -> span == 0 ? 0 : (one - least) / span).toList();
+    }
+
     private double x(int point) {
-        return LEFT + (point + 0.5) * slot;
+        return LEFT + slot / 2 + places.get(point) * (WIDTH - LEFT - RIGHT - slot);
+    }
+
+    /** The values' indexes from left to right. */
+    private List<Integer> order() {
+        return IntStream.range(0, places.size())
+                .boxed()
+                .sorted(Comparator.comparing(places::get))
+                .toList();
     }
 
     private double y(double value) {
@@ -81,16 +121,22 @@ public final class ValuePicture {
 
     private void axes() {
         svg.label(4, ROW, Svg.cut(series.name(), WIDTH - 8, Lettering.BOLD), Lettering.BOLD);
-        for (int i = 0; i < sweep.points().size(); i++) {
+        List<Integer> order = order();
+        for (int rank = 0; rank < order.size(); rank++) {
+            int i = order.get(rank);
             ValueSweep.Point point = sweep.points().get(i);
-            if (!point.hasPassed()) {
+            if (series.isExpected() && point.misses(series.name())) {
+                double from = rank == 0 ? LEFT : (x(order.get(rank - 1)) + x(i)) / 2;
+                double until = rank + 1 == order.size()
+                        ? WIDTH - RIGHT
+                        : (x(i) + x(order.get(rank + 1))) / 2;
                 svg.rect(
-                        x(i) - slot / 2,
+                        from,
                         top,
-                        slot,
+                        until - from,
                         PLOT,
                         "fill=\"#ffe3ec\"",
-                        point.value() + " does not pass");
+                        point.value() + " misses this threshold");
             }
             String value = Svg.cut(point.value(), Math.max(slot, 60), Lettering.SMALL);
             svg.labelWhereFree(
@@ -116,7 +162,10 @@ public final class ValuePicture {
         svg.label(
                 (LEFT + WIDTH - RIGHT) / 2,
                 top + PLOT + 2.4 * ROW,
-                Svg.cut(sweep.path(), WIDTH - LEFT - RIGHT, Lettering.SMALL),
+                Svg.cut(
+                        sweep.path() + (isLogarithmic ? " (logarithmic)" : ""),
+                        WIDTH - LEFT - RIGHT,
+                        Lettering.SMALL),
                 Lettering.SMALL.centred());
     }
 
@@ -126,13 +175,14 @@ public final class ValuePicture {
         // Variants stand side by side, so that their bars do not hide each other.
         double shift = (number - (series.lines().size() - 1) / 2.0) * Math.min(5, slot / 10);
         StringBuilder medians = new StringBuilder();
-        for (int i = 0; i < values.size(); i++) {
+        boolean isJoined = false;
+        for (int i : order()) {
             if (values.get(i).isPresent()) {
                 MeasureDistribution over = values.get(i).get();
                 double x = x(i) + shift;
-                double median = y(over.percentile(50).value());
+                double median = y(over.median());
                 String tooltip = sweep.points().get(i).value() + ": " + series.text(values.get(i));
-                medians.append(i > 0 && values.get(i - 1).isPresent() ? 'L' : 'M');
+                medians.append(isJoined ? 'L' : 'M');
                 medians.append(Svg.number(x)).append(' ').append(Svg.number(median));
                 double highest = y(over.max().value());
                 svg.rect(
@@ -144,6 +194,7 @@ public final class ValuePicture {
                         tooltip);
                 svg.rect(x - 3, median - 3, 6, 6, "fill=\"" + colour + "\"", tooltip);
             }
+            isJoined = values.get(i).isPresent();
         }
         svg.path(medians.toString(), "fill=\"none\" " + stroke, label);
         if (!label.isEmpty()) {

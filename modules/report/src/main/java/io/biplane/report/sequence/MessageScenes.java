@@ -1,5 +1,6 @@
 package io.biplane.report.sequence;
 
+import io.biplane.scenario.expect.Coverage;
 import io.biplane.testbed.detail.Message;
 import io.biplane.testbed.detail.MessageLog;
 import io.biplane.testbed.result.FaultWindow;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * What is worth a scene among messages: a step, a change of state that hardly ever happens, the
@@ -55,10 +57,18 @@ final class MessageScenes {
         for (MessageLog.Mark mark : log.marks()) {
             long count = countByKind.get(mark.kind());
             if (count <= RARE_MAX) {
-                String title = mark.kind() + " on " + mark.host();
-                causes.add(new Scenes.Cause(mark.atNanos(), count, title));
+                causes.add(new Scenes.Cause(mark.atNanos(), count, title(mark)));
             }
         }
+    }
+
+    private static String title(MessageLog.Mark mark) {
+        return "on " + mark.host() + ": "
+                + Stream.of(Coverage.Word.values())
+                        .filter(event -> event.stateChange().equals(mark.kind()))
+                        .map(event -> event.summary().split("[,;]", 2)[0])
+                        .findFirst()
+                        .orElse(mark.kind().replaceFirst("^fault\\.", "").replaceAll("[._]", " "));
     }
 
     private static void losses(MessageLog log, List<Scenes.Cause> causes) {

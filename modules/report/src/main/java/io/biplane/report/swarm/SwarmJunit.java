@@ -1,5 +1,6 @@
 package io.biplane.report.swarm;
 
+import io.biplane.report.outline.FailureWords;
 import io.biplane.report.page.Html;
 import io.biplane.report.page.JunitXml;
 import io.biplane.report.page.JunitXml.Case;

@@ -144,7 +144,7 @@ record SummaryJson(
                 over.points().size(),
                 number(over.max().value()),
                 number(over.min().value()),
-                number(over.percentile(50).value()),
+                number(over.median()),
                 number(over.percentile(90).value()),
                 number(over.percentile(99).value()),
                 over.worst().seed());

@@ -1,6 +1,8 @@
 package io.biplane.report.sweep;
 
+import io.biplane.report.outline.FailureWords;
 import io.biplane.report.page.Html;
+import io.biplane.runner.sweep.FailureClass;
 import io.biplane.runner.sweep.SeedRun;
 import io.biplane.runner.sweep.Share;
 import io.biplane.runner.sweep.Sweep;
@@ -13,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -47,6 +50,23 @@ record SummaryPage(Sweep sweep, Optional<String> swarmVerdict) {
             parts.add(sweep.share(ending).count() + ofAll + words);
         }
         return parts.isEmpty() ? "no seed finished" : String.join(", ", parts);
+    }
+
+    /**
+     * Each kind of failure, the worst first, with the number of its seeds and the first of them.
+     */
+    List<String> failures() {
+        Map<FailureClass, List<SeedRun>> byFailure = new TreeMap<>();
+        sweep.runs()
+                .forEach(run -> run.failures()
+                        .forEach(failure -> byFailure
+                                .computeIfAbsent(failure, _ -> new ArrayList<>())
+                                .add(run)));
+        return byFailure.entrySet().stream()
+                .map(one -> FailureWords.of(one.getKey(), one.getValue().getFirst()) + " ("
+                        + one.getValue().size() + " of " + sweep.runs().size()
+                        + " seeds; the first is " + one.getValue().getFirst().seed() + ")")
+                .toList();
     }
 
     /** It names the folder's copy of the file, since the folder may be moved. */

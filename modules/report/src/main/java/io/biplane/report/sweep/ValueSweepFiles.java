@@ -7,7 +7,6 @@ import io.biplane.report.export.JsonText;
 import io.biplane.report.export.SpreadsheetText;
 import io.biplane.report.page.Html;
 import io.biplane.report.picture.ValuePicture;
-import io.biplane.runner.sweep.MeasureDistribution;
 import io.biplane.runner.sweep.SeedRun;
 import io.biplane.runner.sweep.ValueSweep;
 import io.biplane.testbed.files.WholeFile;
@@ -59,10 +58,8 @@ public final class ValueSweepFiles {
         return "value-" + (point + 1);
     }
 
-    private static String number(ValueSweep.Series series, MeasureDistribution.Point point) {
-        return series.isRatio()
-                ? Exported.number(point.value())
-                : Exported.value(series.unit(), point.value());
+    private static String number(ValueSweep.Series series, double value) {
+        return series.isRatio() ? Exported.number(value) : Exported.value(series.unit(), value);
     }
 
     /** One row per value, and three columns per metric and variant. Durations are seconds. */
@@ -85,9 +82,9 @@ public final class ValueSweepFiles {
                     rows.get(i)
                             .addAll(values.get(i)
                                     .map(over -> List.of(
-                                            number(series, over.min()),
-                                            number(series, over.percentile(50)),
-                                            number(series, over.max())))
+                                            number(series, over.min().value()),
+                                            number(series, over.median()),
+                                            number(series, over.max().value())))
                                     .orElse(List.of("", "", "")));
                 }
             });
@@ -131,9 +128,9 @@ public final class ValueSweepFiles {
                             .ifPresent(over -> all.add(new Figures(
                                     series.name(),
                                     variant,
-                                    number(series, over.min()),
-                                    number(series, over.percentile(50)),
-                                    number(series, over.max())))));
+                                    number(series, over.min().value()),
+                                    number(series, over.median()),
+                                    number(series, over.max().value())))));
         }
         return all;
     }

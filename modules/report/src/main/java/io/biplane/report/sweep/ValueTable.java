@@ -1,5 +1,6 @@
 package io.biplane.report.sweep;
 
+import io.biplane.report.outline.FailureWords;
 import io.biplane.runner.sweep.FailureClass;
 import io.biplane.runner.sweep.SeedRun;
 import io.biplane.runner.sweep.ValueSweep;
@@ -9,8 +10,11 @@ import org.jspecify.annotations.NullMarked;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The table of a sweep over values, for the console and the page: one row per value. */
 @NullMarked
@@ -36,6 +40,26 @@ public final class ValueTable {
         return words.size() == 3 && words.getFirst().equals(measure.name());
     }
 
+    /** The values that pass, then why the others do not. */
+    public static String answer(ValueSweep sweep) {
+        Map<FailureClass, List<ValueSweep.Point>> byFailure = new TreeMap<>();
+        sweep.points()
+                .forEach(point -> point.failure()
+                        .ifPresent(failure -> byFailure
+                                .computeIfAbsent(failure, _ -> new ArrayList<>())
+                                .add(point)));
+        StringBuilder text = new StringBuilder(sweep.answer());
+        byFailure.forEach((failure, points) -> text.append(" With ")
+                .append(points.stream()
+                        .map(ValueSweep.Point::value)
+                        .collect(Collectors.joining(", ")))
+                .append(", this fails: ")
+                .append(FailureWords.of(
+                        failure, points.getFirst().runs().worst().orElseThrow()))
+                .append('.'));
+        return text.toString();
+    }
+
     /** How many seeds of each value passed. */
     public static Column passed(ValueSweep sweep) {
         return column(
@@ -51,7 +75,8 @@ public final class ValueTable {
                 "worst failure",
                 sweep,
                 point -> point.failure()
-                        .map(FailureClass::toString)
+                        .map(failure ->
+                                FailureWords.of(failure, point.runs().worst().orElseThrow()))
                         .or(() -> point.hasPassed() ? Optional.of("") : Optional.empty())
                         .orElseGet(() -> point.runs().verdict().toLowerCase(Locale.ROOT)));
     }

@@ -139,6 +139,6 @@ class SummaryCausesTest {
         assertThat(summary(result))
                 .contains("its binary version is too low for the tenant active version")
                 .as("the count of lost writes says what it covers")
-                .contains("acknowledged writes of the loads");
+                .contains("acknowledged writes");
     }
 }

@@ -249,7 +249,7 @@ final class RunFolderTest {
         String crash = sequential.variants().get(0).course().faults().get(0).label();
 
         assertThat(page)
-                .contains(crash + ", healed after", "serve again", "no node may serve", "for a ")
+                .contains(crash + ", healed after", "served again", "had no leaseholder", "for a ")
                 .contains("no answer for");
         assertThat(Files.readString(folder.resolve("turn/timeline-virtualized=true.html")))
                 .contains(" folded: ", "process 0");

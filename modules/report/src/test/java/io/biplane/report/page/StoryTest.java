@@ -106,9 +106,9 @@ final class StoryTest {
 
         assertThat(story(steps, List.of()))
                 .containsExactly(
-                        "timeline: kill n2, healed after 100 ms; its nodes then start up, and serve"
+                        "timeline: kill n2, healed after 100 ms; its nodes served"
                                 + " again 4.00 s after the fault began",
-                        "timeline: kill n2, healed after 100 ms; a node is not back by the end");
+                        "timeline: kill n2, healed after 100 ms; a node was still down at the run's end");
     }
 
     @Test
@@ -153,12 +153,12 @@ final class StoryTest {
 
         assertThat(story(List.of(step("crash", "kill n2", 5_000, 9_000)), List.of(moves)))
                 .containsExactly(
-                        "timeline: kill n2, over after 4.00 s",
+                        "timeline: kill n2, lasted 4.00 s",
                         "cluster: meanwhile: 3 lease moves",
-                        "cluster: no node may serve main.kv/1 for 3.00 s, until n3 does at 8.000 s",
+                        "cluster: main.kv/1 had no leaseholder for 3.00 s, until n3 took over at 8.000 s",
                         "clients: kv: up to 3.00 s for a read (p99 before: 3.0 ms)",
                         "clients: kv had no answer for 3.0 s from 5.0 s",
-                        "clients: kv: 1 operation does not end ok (1 unknown), the last at 7.100 s");
+                        "clients: kv: 1 error (1 with an unknown outcome), the last at 7.100 s");
     }
 
     @Test
@@ -174,8 +174,9 @@ final class StoryTest {
         }
 
         assertThat(story(List.of(), List.of()))
-                .containsExactly("cluster: no node may serve main.kv/1 for 3.00 s, until n3 does at"
-                        + " 8.000 s; likewise system.meta for 4.00 s");
+                .containsExactly(
+                        "cluster: main.kv/1 had no leaseholder for 3.00 s, until n3 took over at"
+                                + " 8.000 s; the range system.meta had none for 4.00 s");
     }
 
     /** A drain moves its leases in its last milliseconds, and the restart begins at once. */
@@ -193,9 +194,9 @@ final class StoryTest {
 
         assertThat(story(steps, List.of(moves)))
                 .containsExactly(
-                        "timeline: drain n2, over after 2.01 s",
+                        "timeline: drain n2, lasted 2.01 s",
                         "cluster: meanwhile: 7 lease moves",
-                        "timeline: restart n2, over after 1.99 s",
+                        "timeline: restart n2, lasted 1.99 s",
                         "cluster: meanwhile: 3 lease moves");
         Action transfer = new Action("transfer_lease", false, false, Subject.RANGE);
         OptionalLong none = OptionalLong.empty();
@@ -225,7 +226,7 @@ final class StoryTest {
 
         assertThat(story(List.of(step("crash", "kill n2", 6_000, 9_000), query), List.of()))
                 .containsExactly(
-                        "timeline: kill n2, over after 3.00 s",
+                        "timeline: kill n2, lasted 3.00 s",
                         "clients: kv: up to 40 ms for a read (p99 before: 3.0 ms)",
                         "timeline: sql in main: SELECT 1");
     }
@@ -242,8 +243,8 @@ final class StoryTest {
 
         assertThat(story(steps, List.of()))
                 .containsExactly(
-                        "timeline: partition n1 | n9, over after 10.00 s",
-                        "timeline: kill n2, over after 1.00 s",
+                        "timeline: partition n1 | n9, lasted 10.00 s",
+                        "timeline: kill n2, lasted 1.00 s",
                         "clients: kv: up to 40 ms for a read (p99 before: 3.0 ms)");
     }
 
@@ -273,7 +274,7 @@ final class StoryTest {
                 List.of(new Series.Point(5_010 * MS, 2)));
 
         assertThat(story(List.of(step("s", "set x in main", 5_000, 5_001)), List.of(few)))
-                .containsExactly("timeline: set x in main, over after 1.0 ms");
+                .containsExactly("timeline: set x in main, lasted 1.0 ms");
     }
 
     @Test
@@ -290,7 +291,7 @@ final class StoryTest {
 
         assertThat(story(List.of(step("early", "finalize main 24.1", 5_000, 5_001)), List.of()))
                 .containsExactly(
-                        "timeline: finalize main 24.1, over after 1.0 ms",
+                        "timeline: finalize main 24.1, lasted 1.0 ms",
                         "cluster: as expected: refused: 55000 too early");
     }
 

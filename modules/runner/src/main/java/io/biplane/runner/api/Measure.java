@@ -25,7 +25,8 @@ public record Measure(String name, Metric.Unit unit, OptionalDouble value, Good 
     public static String text(Metric.Unit unit, double value) {
         return switch (unit) {
             case DURATION -> duration(value);
-            case COUNT -> String.format(Locale.ROOT, "%.0f", value);
+            // A median may lie between two counts.
+            case COUNT -> String.format(Locale.ROOT, value % 1 == 0.5 ? "%.1f" : "%.0f", value);
             case RATE -> String.format(Locale.ROOT, "%.1f/s", value);
             case PERCENT -> String.format(Locale.ROOT, "%.2f%%", value);
         };

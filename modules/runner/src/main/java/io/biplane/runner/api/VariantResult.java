@@ -78,7 +78,8 @@ public record VariantResult(
                         checks,
                         List.of(),
                         findings.measures(),
-                        List.of("the run was ended early; its bounds are not checked"),
+                        List.of(
+                                "the test threw an exception, so only the safety checks were evaluated"),
                         findings.steps()),
                 course,
                 details);

@@ -238,6 +238,15 @@ public record FailureClass(Kind kind, String name, String witness)
         return WORST_FIRST.compare(this, other);
     }
 
+    /**
+     * A class's text with words in place of {@code #}, for where no run's own message is at hand.
+     */
+    public static String inWords(String template) {
+        return template.replaceAll("\\bn#", "a node")
+                .replaceAll("\\br#", "a range")
+                .replaceAll("(?<!\\S)[a-z]{0,2}#", "…");
+    }
+
     /** One line for people: {@code linearizable(kv)}, {@code set_up: boot: …}. */
     @Override
     public String toString() {

@@ -44,6 +44,13 @@ public record MeasureDistribution(List<Point> points, Measure.Good good) {
         return points.get((int) (((long) points.size() * percent + 99) / 100) - 1);
     }
 
+    /** The middle value; of an even count, the mean of the two in the middle. */
+    public double median() {
+        return (points.get((points.size() - 1) / 2).value()
+                        + points.get(points.size() / 2).value())
+                / 2;
+    }
+
     /** Whether all seeds have the same value. */
     public boolean isEven() {
         return min().value() == max().value();

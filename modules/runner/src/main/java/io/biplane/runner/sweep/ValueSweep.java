@@ -10,11 +10,13 @@ import org.jspecify.annotations.NullMarked;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -37,6 +39,14 @@ public record ValueSweep(String path, List<Point> points) {
         /** Whether every seed ran and passed. */
         public boolean hasPassed() {
             return runs.share(SeedRun.Ending.PASSED).count() == runs.seedCount();
+        }
+
+        /** Whether any seed missed a threshold, by its name. */
+        public boolean misses(String threshold) {
+            return runs.variants().stream()
+                    .flatMap(variant -> variant.thresholds().stream())
+                    .anyMatch(
+                            one -> one.name().equals(threshold) && !one.broken().isEmpty());
         }
 
         /** The worst failure of any seed. */
@@ -69,7 +79,7 @@ public record ValueSweep(String path, List<Point> points) {
 
         /** The median, and the minimum and maximum if they differ: {@code 3 (0 to 7)}. */
         public String text(Optional<MeasureDistribution> values) {
-            return values.map(over -> text(over.percentile(50).value())
+            return values.map(over -> text(over.median())
                             + (text(over.min().value()).equals(text(over.max().value()))
                                     ? ""
                                     : " (" + text(over.min().value()) + " to "
@@ -117,17 +127,51 @@ public record ValueSweep(String path, List<Point> points) {
         return points.stream().flatMap(point -> point.runs().runs().stream());
     }
 
-    /** One sentence that names the values that pass with every seed. */
+    /** Names the key, the values that pass with every seed, and the smallest of them. */
     public String answer() {
         List<String> passed =
                 points.stream().filter(Point::hasPassed).map(Point::value).toList();
         String seeds = points.getFirst().runs().seedCount() == 1 ? "" : " with every seed";
-        return passed.isEmpty()
-                ? "No value passes" + seeds + "."
-                : passed.size() == points.size()
-                        ? "All values pass" + seeds + "."
-                        : passed.size() + " of " + points.size() + " values pass" + seeds + ": "
-                                + String.join(", ", passed) + ".";
+        if (passed.isEmpty()) {
+            return "No value of " + path + " passes" + seeds + ".";
+        }
+        String which = passed.size() == points.size()
+                ? "All values of " + path + " pass" + seeds + "."
+                : passed.size() + " of " + points.size() + " values of " + path
+                        + (passed.size() == 1 ? " passes" : " pass") + seeds + ": "
+                        + String.join(", ", passed) + ".";
+        List<Double> amounts = amounts();
+        List<Point> ascending = IntStream.range(0, amounts.size())
+                .boxed()
+                .sorted(Comparator.comparing(amounts::get))
+                .map(points::get)
+                .toList();
+        List<Point> passing = ascending.stream().filter(Point::hasPassed).toList();
+        return passing.size() < 2
+                ? which
+                : which + " The smallest that passes is " + passing.getFirst().value()
+                        + (ascending.getLast().hasPassed()
+                                ? ""
+                                : ", the largest " + passing.getLast().value())
+                        + ".";
+    }
+
+    /**
+     * The values as numbers, point by point; empty unless all are distinct durations, sizes or
+     * numbers of one unit.
+     */
+    public List<Double> amounts() {
+        List<Amount> all = points.stream()
+                .flatMap(point -> Amount.of(point.value()).stream())
+                .toList();
+        boolean isScale = all.stream().map(Amount::value).distinct().count() == points.size()
+                && all.stream()
+                                .filter(one -> one.value() != 0)
+                                .map(Amount::unit)
+                                .distinct()
+                                .count()
+                        <= 1;
+        return isScale ? all.stream().map(Amount::value).toList() : List.of();
     }
 
     /** The file's thresholds, then every measure of the whole run. */

@@ -24,20 +24,13 @@ public record SqlInvariant(
         Optional<Long> everyNanos,
         Optional<String> virtualCluster,
         Optional<String> database) {
-    private static final int HEAD_LENGTH = 28;
-    private static final int TAIL_LENGTH = 18;
-
-    /** Its name, or both ends of its query without secrets. */
+    /** Its name, or else its text. */
     public String title() {
-        int[] line = Secrets.redact(query)
-                .strip()
-                .replaceAll("\\s+", " ")
-                .codePoints()
-                .toArray();
-        return name.orElse(
-                line.length <= HEAD_LENGTH + TAIL_LENGTH + 1
-                        ? new String(line, 0, line.length)
-                        : new String(line, 0, HEAD_LENGTH) + "…"
-                                + new String(line, line.length - TAIL_LENGTH, TAIL_LENGTH));
+        return name.orElseGet(this::text);
+    }
+
+    /** Its query on one line, without secrets. */
+    public String text() {
+        return Secrets.redact(query).strip().replaceAll("\\s+", " ");
     }
 }

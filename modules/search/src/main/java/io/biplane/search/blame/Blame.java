@@ -39,7 +39,7 @@ public record Blame(
 
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
-        lines.add(failure.toString());
+        lines.add(FailureClass.inWords(failure.toString()));
         for (Moment moment : moments) {
             lines.add(String.format(
                     Locale.ROOT,
@@ -50,8 +50,9 @@ public record Blame(
                     moment.failed().interval(),
                     "#".repeat((int) Math.round(BAR * moment.probability()))));
         }
-        others.forEach((other, count) -> lines.add("not counted: " + count
-                + (count == 1 ? " future fails" : " futures fail") + " in another way: " + other));
+        others.forEach((other, count) ->
+                lines.add("not counted: " + count + (count == 1 ? " future fails" : " futures fail")
+                        + " in another way: " + FailureClass.inWords(other.toString())));
         cutNanos.ifPresent(at -> lines.add(String.format(
                 Locale.ROOT, "not counted: futures end at %.3fs, and may fail later", at / 1e9)));
         lines.add(verdict());

@@ -1,5 +1,6 @@
 package io.biplane.search.shrink;
 
+import io.biplane.report.outline.FailureWords;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.ShellWord;
 import io.biplane.runner.api.ThresholdResult;
@@ -252,7 +253,8 @@ public record Baseline(Tree tree, Scenario scenario, Judged judged, FailureClass
     /** What fails, and in which variant. */
     public String what() {
         String label = scenario.variant().label();
-        return failure + (label.isEmpty() ? "" : " (variant " + label + ")");
+        return FailureWords.of(failure, judged.run())
+                + (label.isEmpty() ? "" : " (variant " + label + ")");
     }
 
     /** The bounds that the failure is about. */

@@ -96,6 +96,7 @@ public final class Load {
     /** @param orders what each client is sent, by its number */
     void moveTo(String other, IntFunction<SqlClient.Command> orders) {
         virtualCluster = other;
+        samples.movedTo(other);
         clients.forEach((number, client) -> client.tell(orders.apply(number)));
     }
 

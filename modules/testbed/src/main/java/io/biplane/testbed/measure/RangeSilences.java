@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -55,6 +56,14 @@ final class RangeSilences {
      * longer one that covers at least half of it.
      */
     static List<Silence> outages(List<Silence> silences) {
+        return outages(silences, (_, _) -> false);
+    }
+
+    /**
+     * @param isApart whether a range's silence is an outage of its own, though a longer one covers
+     *     it
+     */
+    static List<Silence> outages(List<Silence> silences, BiPredicate<Silence, Silence> isApart) {
         List<Silence> ofLoad = silences.stream()
                 .filter(one -> one.isOutage() && one.ranges().isEmpty())
                 .toList();
@@ -62,16 +71,17 @@ final class RangeSilences {
         silences.stream()
                 .filter(one -> one.isOutage() && !isCovered(one, ofLoad))
                 .sorted(Comparator.comparingLong(Silence::nanos).reversed())
-                .forEach(one -> join(partial, one));
+                .forEach(one -> join(partial, one, isApart));
         return Stream.concat(ofLoad.stream(), partial.stream())
                 .sorted(Comparator.comparingLong(Silence::fromNanos))
                 .toList();
     }
 
-    private static void join(List<Silence> longer, Silence one) {
+    private static void join(
+            List<Silence> longer, Silence one, BiPredicate<Silence, Silence> isApart) {
         for (int i = 0; i < longer.size(); i++) {
             Silence other = longer.get(i);
-            if (2 * sharedNanos(one, other) >= one.nanos()) {
+            if (2 * sharedNanos(one, other) >= one.nanos() && !isApart.test(one, other)) {
                 List<String> ranges = Stream.concat(other.ranges().stream(), one.ranges().stream())
                         .distinct()
                         .toList();

@@ -64,6 +64,8 @@ public final class Samples {
     private long[] errors = new long[4];
     /** Stretches that ended when a step fired; ascending, without overlap. */
     private List<Window> calms = List.of();
+    /** The virtual cluster of the clients, by the index of its first sample. */
+    private final TreeMap<Integer, String> servedBy = new TreeMap<>();
 
     /**
      * Of a load that has done nothing yet.
@@ -74,6 +76,7 @@ public final class Samples {
         this.isClosed = isClosed;
         this.virtualCluster = virtualCluster;
         this.load = load;
+        servedBy.put(0, virtualCluster);
     }
 
     /**
@@ -258,12 +261,33 @@ public final class Samples {
     /**
      * Says when nothing was going on, until a step fired. What was due in such a calm and was still
      * under way at its end counts at its end: what befell it is no part of the calm. What had
-     * waited for a second by then stays.
+     * waited for a second by then stays, and so does all of a load that was in an outage then.
      *
      * @param stretches ascending, without overlap
      */
     public void setCalms(List<Window> stretches) {
-        calms = List.copyOf(stretches);
+        calms = stretches.stream()
+                .filter(calm -> !isSilentAt(calm.untilNanos()))
+                .toList();
+    }
+
+    /** Whether clients had waited or failed for a second by an instant, without a success. */
+    private boolean isSilentAt(long atNanos) {
+        long sinceNanos = atNanos - Silences.OUTAGE_NANOS_MIN;
+        int found = Arrays.binarySearch(doneAtNanos, 0, count, sinceNanos);
+        int first = found < 0 ? -found - 1 : found;
+        while (first > 0 && doneAtNanos[first - 1] >= sinceNanos) {
+            first--;
+        }
+        return IntStream.range(first, count)
+                        .takeWhile(i -> doneAtNanos[i] < atNanos)
+                        .noneMatch(i -> outcome(i) == Outcome.OK)
+                && IntStream.range(first, count).anyMatch(i -> dueAtNanos[i] <= sinceNanos);
+    }
+
+    /** Operations that end from now on are served by another virtual cluster. */
+    public void movedTo(String other) {
+        servedBy.put(count, other);
     }
 
     /** The moment in the run that a sample belongs to. */
@@ -287,7 +311,10 @@ public final class Samples {
         return totals.of(virtualCluster, load, operation);
     }
 
-    /** As {@link #total}, for many windows: each costs only what is in it. */
+    /**
+     * As {@link #total}, for many windows: each costs only what is in it, and names the virtual
+     * cluster in which most of its operations ended.
+     */
     public Function<Window, OperationTotal> totals(String operation) {
         return totals(operation, wanted(operation));
     }
@@ -315,11 +342,15 @@ public final class Samples {
                         .add(i));
         return window -> {
             SampleTotals totals = new SampleTotals();
-            byMoment.subMap(window.fromNanos(), window.untilNanos()).values().stream()
-                    .flatMap(List::stream)
-                    .forEach(i ->
-                            totals.add(outcome(i), dueAtNanos[i], sentAtNanos[i], doneAtNanos[i]));
-            return totals.of(virtualCluster, load, operation);
+            List<Integer> within =
+                    byMoment.subMap(window.fromNanos(), window.untilNanos()).values().stream()
+                            .flatMap(List::stream)
+                            .sorted()
+                            .toList();
+            within.forEach(
+                    i -> totals.add(outcome(i), dueAtNanos[i], sentAtNanos[i], doneAtNanos[i]));
+            int middle = within.isEmpty() ? 0 : within.get(within.size() / 2);
+            return totals.of(servedBy.floorEntry(middle).getValue(), load, operation);
         };
     }
 

@@ -94,7 +94,18 @@ public final class Silences {
 
     /** The {@linkplain RangeSilences#outages outages} of the operations given. */
     public static List<Silence> outages(List<RawSample> operations, long endNanos) {
-        return RangeSilences.outages(of(operations, endNanos));
+        return RangeSilences.outages(
+                of(operations, endNanos), (one, longer) -> hasAnswered(one, longer, operations));
+    }
+
+    /**
+     * Whether the range of a silence served an operation well within a longer silence of others.
+     */
+    private static boolean hasAnswered(Silence one, Silence longer, List<RawSample> operations) {
+        return operations.stream()
+                .anyMatch(sample -> sample.doneAtNanos() > longer.fromNanos() + OUTAGE_NANOS_MIN
+                        && sample.doneAtNanos() < longer.untilNanos() - OUTAGE_NANOS_MIN
+                        && sample.ranges().served().containsAll(one.ranges()));
     }
 
     /** All stretches of the operations given and of their ranges, however short, over a run. */

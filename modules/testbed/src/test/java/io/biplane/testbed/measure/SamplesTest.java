@@ -53,6 +53,18 @@ class SamplesTest {
     }
 
     @Test
+    void when_aStepFiresAmidAnOutage_then_itCatchesNothing_andTheNewClusterIsNamed() {
+        samples.movedTo("west.main");
+        samples.add("read", 2_000 * MS, 2_000 * MS, 5_500 * MS, Outcome.OK);
+        samples.add("read", 4_500 * MS, 4_500 * MS, 5_500 * MS, Outcome.OK);
+        samples.add("read", 5_100 * MS, 5_100 * MS, 5_500 * MS, Outcome.OK);
+        samples.setCalms(List.of(new Window(0, 5_000 * MS)));
+        var during = samples.totals("read").apply(new Window(5_000 * MS, 6_000 * MS));
+        assertThat(during.ok()).isEqualTo(1);
+        assertThat(during.virtualCluster()).isEqualTo("west.main");
+    }
+
+    @Test
     void when_anOperationOutlastsItsStep_then_itDoesNotMoveToTheNext() {
         samples.add("read", 150 * MS, 150 * MS, 700 * MS, Outcome.UNKNOWN);
         samples.setCalms(List.of(new Window(0, 100 * MS), new Window(200 * MS, 600 * MS)));

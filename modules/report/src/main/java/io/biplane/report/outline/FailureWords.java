@@ -1,4 +1,4 @@
-package io.biplane.report.swarm;
+package io.biplane.report.outline;
 
 import io.biplane.runner.swarm.CanaryRun;
 import io.biplane.runner.swarm.SwarmRun;
