@@ -120,7 +120,9 @@ class DeclaredSizesTest {
 
         assertThat(seconds(result, "save")).isCloseTo(2e9 / (80 * MIB), withinPercentage(20));
         assertThat(seconds(result, "back")).isCloseTo(2 * 2e9 / (125 * MIB), withinPercentage(20));
-        assertThat(seconds(result, "index")).isCloseTo(2e9 / 3 / (125 * MIB), withinPercentage(20));
+        // The busiest of the three nodes reads three of the eight ranges.
+        assertThat(seconds(result, "index"))
+                .isCloseTo(2e9 * 3 / 8 / (125 * MIB), withinPercentage(20));
     }
 
     /** One node encodes 500 MB/s, so the coordinator alone would need 16 s for each job. */
