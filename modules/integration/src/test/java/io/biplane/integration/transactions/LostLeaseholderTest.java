@@ -46,6 +46,12 @@ class LostLeaseholderTest {
             cluster.await(waiter);
             assertThat(applied.run("SELECT v FROM t ORDER BY k"))
                     .isEqualTo(List.of("[11]", "[22]", "[30]").toString());
+
+            // The ambiguous commit is over, so no schema change waits for its lease of 40 s.
+            cluster.test.cluster.node("n3").boot();
+            Supplier<String> change = lost.start("ALTER TABLE t RENAME COLUMN v TO w");
+            cluster.test.runFor(10);
+            assertThat(change.get()).isEqualTo("ALTER TABLE");
         }
     }
 }

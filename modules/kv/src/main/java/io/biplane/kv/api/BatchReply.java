@@ -132,5 +132,9 @@ public sealed interface BatchReply {
     record Rejected(String message) implements BatchReply {}
 
     /** A write may or may not have taken effect (SQLSTATE 40003). */
-    record Ambiguous(String reason) implements BatchReply {}
+    record Ambiguous(String reason) implements BatchReply {
+        /** The client is not told the outcome, but the commit can no longer take effect later. */
+        public static final Ambiguous SETTLED =
+                new Ambiguous("an earlier attempt was not answered, and its repetition has failed");
+    }
 }

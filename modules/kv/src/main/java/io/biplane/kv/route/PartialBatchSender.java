@@ -314,6 +314,8 @@ final class PartialBatchSender {
         }
         boolean isSure = switch (reply) {
             case BatchReply.Ok _, BatchReply.Waiting _ -> true;
+            case BatchReply.TxnAborted aborted ->
+                aborted.equals(BatchReply.TxnAborted.POSSIBLE_REPLAY);
             // Evaluated anew, behind whatever the earlier attempt did: had it taken effect, the
             // batch's id would be known.
             case BatchReply.ConditionFailed _,
@@ -328,7 +330,6 @@ final class PartialBatchSender {
                     BatchReply.Unauthorized _,
                     BatchReply.Unavailable _,
                     BatchReply.ClockUntrusted _,
-                    BatchReply.TxnAborted _,
                     BatchReply.Rejected _,
                     BatchReply.Ambiguous _ -> false;
         };

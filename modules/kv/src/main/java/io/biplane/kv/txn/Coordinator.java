@@ -78,7 +78,10 @@ public final class Coordinator {
         router.send(batch, routed -> {
             if (routed instanceof Routed.Replied replied) {
                 txn.ifPresent(own -> own.waitsFor.clear());
-                caller.accept(cannotTell(batch, replied) ? UNANSWERED : replied.reply());
+                caller.accept(
+                        cannotTell(batch, replied)
+                                ? BatchReply.Ambiguous.SETTLED
+                                : replied.reply());
                 if (txn.isPresent() && batch.writes()) {
                     if (replied.reply() instanceof BatchReply.Ok) {
                         // The range has released its locks with the commit.

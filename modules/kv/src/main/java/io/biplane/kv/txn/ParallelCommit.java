@@ -224,7 +224,7 @@ final class ParallelCommit {
             succeed(commitAt);
         } else {
             isEnding = true;
-            caller.accept(Coordinator.UNANSWERED);
+            caller.accept(BatchReply.Ambiguous.SETTLED);
         }
     }
 
@@ -260,7 +260,7 @@ final class ParallelCommit {
             // The record of an old transaction may have been committed and removed.
             caller.accept(new BatchReply.Ambiguous("the outcome of the commit is unknown"));
         } else if (!batch.view().isRepeatable()) {
-            caller.accept(Coordinator.UNANSWERED);
+            report(BatchReply.Ambiguous.SETTLED);
         } else {
             report(failure instanceof BatchReply.Ambiguous ? Coordinator.ABORTED : failure);
         }

@@ -881,12 +881,16 @@ final class OptimisticTransaction implements KvTransaction {
         port.onCommit(result);
         result.onComplete(outcome -> {
             if (!(outcome instanceof Promise.Failure<CommitResult> failure)
-                    || SqlError.from(failure.error()).state()
-                            != SqlState.STATEMENT_COMPLETION_UNKNOWN) {
+                    || !mayStillCommit(SqlError.from(failure.error()))) {
                 known.run();
             }
         });
         return result;
+    }
+
+    private static boolean mayStillCommit(SqlError error) {
+        return error.state() == SqlState.STATEMENT_COMPLETION_UNKNOWN
+                && !error.equals(KvPort.errorOf(BatchReply.Ambiguous.SETTLED));
     }
 
     /** A table that this transaction has made is as its later statements know it. */
