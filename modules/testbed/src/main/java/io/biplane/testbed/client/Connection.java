@@ -65,8 +65,8 @@ final class Connection {
      */
     private long patientUntilNanos;
 
-    /** Whether the last statement was sent as a prepared one. */
-    private boolean isLastPrepared;
+    /** Whether the request before the last one has prepared it. */
+    private boolean isLastNew;
 
     /** Whether the session has selected its load's database. */
     private boolean hasDatabase;
@@ -364,13 +364,13 @@ final class Connection {
         ActorRef<SessionProtocol.Command> session = state.session.orElseThrow();
         ActorRef<SessionProtocol.Event> events = state.relay.orElseThrow().narrow();
         Optional<String> sql = state.tap.orElseThrow().fromClient(statement.sql());
-        isLastPrepared = statement.script().isEmpty() && sql.equals(Optional.of(statement.sql()));
+        isLastNew = false;
         if (sql.isEmpty()) {
             // The client cannot know that the server never got the statement.
             events.tell(new SessionProtocol.Closed("08006", "connection reset", Long.MAX_VALUE));
             return ++state.lastRequestId;
         }
-        if (!isLastPrepared) {
+        if (statement.script().isPresent() || !sql.get().equals(statement.sql())) {
             session.tell(new SessionProtocol.Execute(
                     ++state.lastRequestId, sql.get(), List.of(), events));
             services.reached(ClientStage.SEND, config.name(), state.node);
@@ -378,6 +378,7 @@ final class Connection {
         }
         String name = preparedBySql.get(statement.sql());
         if (name == null) {
+            isLastNew = true;
             name = "s" + (preparedBySql.size() + 1);
             preparedBySql.put(statement.sql(), name);
             session.tell(new SessionProtocol.Prepare(
@@ -400,7 +401,7 @@ final class Connection {
      */
     boolean isAnswerToLast(long requestId, StatementResult result) {
         return requestId == state.lastRequestId
-                || isLastPrepared && requestId == state.lastRequestId - 1 && !result.isSuccess();
+                || isLastNew && requestId == state.lastRequestId - 1 && !result.isSuccess();
     }
 
     /**
