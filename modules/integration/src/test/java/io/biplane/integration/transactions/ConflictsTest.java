@@ -337,6 +337,32 @@ class ConflictsTest {
         assertThat(a.result("COMMIT")).startsWith("40001");
     }
 
+    /** Source: "architecture/transaction-layer", Concurrency control. */
+    @Test
+    void when_aCycleRunsThroughARequestAheadInAQueue_then_theDeadlockIsFound() {
+        a.run(
+                "CREATE TABLE g (k INT8 PRIMARY KEY, x INT8, y INT8, FAMILY (k, x), FAMILY (y))",
+                "INSERT INTO g VALUES (1, 0, 0)");
+        Contenders.Session c = cluster.connect("root");
+        String share = "SELECT x FROM g WHERE k = 1 FOR SHARE";
+        for (List<String> compatible : List.of(
+                List.of(share, share),
+                List.of("UPDATE g SET x = 1 WHERE k = 1", "UPDATE g SET y = 1 WHERE k = 1"))) {
+            a.run(READ_COMMITTED, compatible.getFirst());
+            b.run(READ_COMMITTED, "UPDATE t SET v = 0 WHERE k = 2");
+            Supplier<String> ahead = c.start("UPDATE g SET x = 2, y = 2 WHERE k = 1");
+            Supplier<String> behind = b.start(compatible.getLast());
+            cluster.test.runFor(2);
+            assertThat(List.of(ahead.get(), behind.get())).containsOnly(WAITING);
+
+            a.run("UPDATE t SET v = 1 WHERE k = 2", "COMMIT");
+
+            assertThat(cluster.await(behind)).contains("40001", "ABORT_REASON_PUSHER_ABORTED");
+            assertThat(cluster.await(ahead)).isEqualTo("UPDATE 1");
+            b.run("ROLLBACK");
+        }
+    }
+
     /** Source: "transactions", Automatic retries. */
     @Test
     void when_aStatementKeepsLosing_then_onlyReadCommittedHasALimit() {

@@ -83,7 +83,12 @@ public final class LockTable {
         }
     }
 
-    private record Place(Claim claim, Key key, int rank, long arrival, long sinceNanos) {}
+    private record Place(Claim claim, Key key, int rank, long arrival, long sinceNanos) {
+        /** Holders and readers are at the front, and wait for nobody in the queue. */
+        boolean waitsInLine() {
+            return rank != Integer.MAX_VALUE;
+        }
+    }
 
     private static final Comparator<Place> ORDER =
             Comparator.comparingInt(Place::rank).reversed().thenComparingLong(Place::arrival);
@@ -333,8 +338,7 @@ public final class LockTable {
         long wanted = 0;
         for (Place place : lock.queue) {
             Claim claim = place.claim();
-            // Holders and readers are at the front, and wait for nobody in the queue.
-            if (wanted == Locking.WHOLE && place.rank() != Integer.MAX_VALUE) {
+            if (wanted == Locking.WHOLE && place.waitsInLine()) {
                 break;
             }
             if (((claim.parts() & wanted) == 0 || lock.isHeldBy(claim))
@@ -376,6 +380,36 @@ public final class LockTable {
                         .filter(holder -> holder.sinceNanos <= sinceNanos && holder.blocks(claim))
                         .map(holder -> holder.txn)
                         .toList();
+    }
+
+    /**
+     * Like {@link #blockers} for a queued request, but with the holders that it waits for through
+     * the requests ahead of it. A deadlock can run through those too.
+     */
+    public List<TxnMeta> awaited(Claim claim, Key key, long sinceNanos) {
+        Place own = places.get(claim.batch());
+        if (own == null || !own.waitsInLine() || lockAt(key).isHeldBy(claim)) {
+            return blockers(claim, key, sinceNanos);
+        }
+        Lock lock = lockAt(key);
+        List<Holder> old = lock.holders.values().stream()
+                .filter(holder -> holder.sinceNanos <= sinceNanos)
+                .toList();
+        Set<Holder> unrelated = new LinkedHashSet<>(old);
+        long wanted = claim.parts();
+        for (Place place : lock.queue.headSet(own, true).reversed()) {
+            if (unrelated.isEmpty()) {
+                break;
+            }
+            if ((place.claim().parts() & wanted) != 0) {
+                unrelated.removeIf(holder -> holder.blocks(place.claim()));
+                wanted |= place.waitsInLine() ? place.claim().parts() : 0;
+            }
+        }
+        return old.stream()
+                .filter(holder -> !unrelated.contains(holder))
+                .map(holder -> holder.txn)
+                .toList();
     }
 
     /** The transactions that hold a lock. */

@@ -569,8 +569,10 @@ final class Waits {
         BatchRequest batch = execute.batch();
         List<TxnMeta> slow;
         if (waiter.met.isEmpty()) {
-            slow = table.blockers(claim(batch), waiter.key, nowNanos - PUSH_DELAY_NANOS);
-            slow.forEach(holder -> pushes.push(table, holder, overrules(batch, holder)));
+            long sinceNanos = nowNanos - PUSH_DELAY_NANOS;
+            table.blockers(claim(batch), waiter.key, sinceNanos)
+                    .forEach(holder -> pushes.push(table, holder, overrules(batch, holder)));
+            slow = table.awaited(claim(batch), waiter.key, sinceNanos);
         } else {
             slow = waiter.met.stream().map(Intent::txn).distinct().toList();
             boolean isStalled =
