@@ -30,6 +30,9 @@ class SchemaLockedTest {
                           | ALTER TABLE open ADD a INT8
                     57000 | CREATE INDEX ON t (v)
                           | ROLLBACK
+                          | BEGIN
+                    22023 | ALTER TABLE t SET (schema_locked = false)
+                          | ROLLBACK
                           | SET CLUSTER SETTING sql.schema.auto_unlock.enabled = false
                     57000 | CREATE INDEX ON t (v)
                           | ALTER TABLE t SET (schema_locked = false)

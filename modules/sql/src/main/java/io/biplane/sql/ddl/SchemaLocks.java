@@ -41,12 +41,23 @@ public record SchemaLocks(boolean locksNewTables, boolean unlocks) {
         return table.toBuilder().parameters(parameters).build();
     }
 
-    /** Fails with 57000 if the table's lock forbids the change. */
+    /**
+     * Fails with 57000 if the table's lock forbids the change, and with 22023 if a transaction sets
+     * the lock. Source of the latter: cockroachdb/cockroach#101487.
+     */
     void check(TableDescriptor table, TableChange change, boolean isAlone) {
         List<Action> actions =
                 change instanceof TableChange.Alter alter ? alter.actions() : List.of();
-        if (!table.parameters().containsKey(PARAMETER)
-                || actions.size() == 1 && onlyLocks(actions.getFirst())) {
+        boolean onlySetsLock = actions.size() == 1 && onlyLocks(actions.getFirst());
+        if (onlySetsLock && !isAlone) {
+            throw SqlError.of(
+                            SqlState.INVALID_PARAMETER_VALUE,
+                            "\"" + PARAMETER
+                                    + "\" can only be set or reset in a single-statement implicit transaction")
+                    .hint("Send the statement by itself, outside a transaction.")
+                    .toException();
+        }
+        if (!table.parameters().containsKey(PARAMETER) || onlySetsLock) {
             return;
         }
         boolean replacesKey = actions.stream()
