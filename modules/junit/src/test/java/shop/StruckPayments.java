@@ -167,6 +167,42 @@ public class StruckPayments {
                         update(connection, "UPSERT INTO orders VALUES ('r1', ?)", ++attempts[0]));
     }
 
+    /** Its repetition finds its own row, and so commits other writes. */
+    @BiplaneTest(faults = EVERY_COMMIT)
+    void inserts_or_adds() throws Exception {
+        retrying(".*", transaction(connection -> {
+            if (update(connection, "UPDATE orders SET attempts = attempts + 1") == 0) {
+                update(connection, "INSERT INTO orders VALUES ('r1', 1)");
+            }
+        }));
+    }
+
+    @BiplaneTest(faults = EVERY_COMMIT)
+    void retries_two_transactions() throws Exception {
+        retrying("40001", connection -> {
+            update(connection, PAY, "r1");
+            update(connection, ORDER, "r1");
+        });
+    }
+
+    /** A correct service, each of whose attempts takes and releases a lock row. */
+    @BiplaneTest(faults = EVERY_COMMIT)
+    void locks_in_each_attempt(Sql sql) throws Exception {
+        sql.execute("CREATE TABLE locks (name STRING PRIMARY KEY)");
+        retrying(".*", connection -> {
+            update(connection, "UPSERT INTO locks VALUES ('orders')");
+            update(connection, "UPSERT INTO orders VALUES ('r1', 1)");
+            update(connection, "DELETE FROM locks");
+        });
+    }
+
+    /** Its table is an outbox, which is empty at the end. */
+    @BiplaneTest(faults = EVERY_COMMIT)
+    void publishes_in_each_attempt() throws Exception {
+        retrying(".*", connection -> update(connection, PAY, "r1"));
+        autoCommitted(connection -> update(connection, "DELETE FROM payments"));
+    }
+
     /** A correct service with generated values, an outbox in another database, and a heartbeat. */
     @Nodes(1)
     public static class Generated {

@@ -101,6 +101,28 @@ class EveryCommitTest {
     }
 
     @Test
+    void a_repetition_with_other_writes_is_applied_twice() {
+        assertThat(failure("inserts_or_adds"))
+                .startsWith("Applied twice: orders differs in 1 row")
+                .contains("+ orders: request='r1', attempts=2", "also at ambiguous_commit/first\n");
+    }
+
+    @Test
+    void a_retry_around_two_transactions_applies_the_first_twice() {
+        assertThat(failure("retries_two_transactions"))
+                .startsWith("Applied twice: payments has 1 row more")
+                .containsPattern("point=orders-\\w+/fail_commit/first");
+    }
+
+    @Test
+    void deleted_rows_count_only_against_the_site_that_inserts_them() {
+        assertThat(failure("publishes_in_each_attempt"))
+                .startsWith("Applied twice: payments has 1 deleted row more");
+        passes("locks_in_each_attempt");
+        assertThat(verdicts()).hasSize(15).containsOnly("Recovered", "Unclear");
+    }
+
+    @Test
     void a_swallowed_error_is_lost_silently() {
         assertThat(failure("swallows_errors"))
                 .startsWith("Lost silently: payments has 1 row fewer")

@@ -2,7 +2,6 @@ package io.biplane.testbed.strike;
 
 import io.biplane.testbed.strike.ExpectedRows.Difference;
 import io.biplane.testbed.strike.Observation.Chance;
-import io.biplane.testbed.tap.Write;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -113,9 +112,7 @@ public final class Baseline {
                     "the application committed no write during the test. Set-up, Sql,"
                             + " schema changes and transactions that roll back are not struck: call code that commits");
         }
-        if (expected.stream()
-                .anyMatch(rows ->
-                        written.contains(Write.tableName(rows.reference().name().table())))) {
+        if (expected.stream().map(ExpectedRows::tableName).anyMatch(written::contains)) {
             return Optional.empty();
         }
         return Optional.of("none of the tables that the application writes to can be compared: "
@@ -145,6 +142,10 @@ public final class Baseline {
         return run.hit.isPresent()
                 && run.leftOpen.size() <= range(one -> one.leftOpen.size()).getMax()
                 && differences(run).isEmpty();
+    }
+
+    Observation first() {
+        return first;
     }
 
     StrikeRules rules() {

@@ -2,6 +2,7 @@ package io.biplane.testbed.strike;
 
 import io.biplane.checker.history.Visible;
 import io.biplane.sql.parse.Secrets;
+import io.biplane.testbed.tap.Write;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -79,6 +80,11 @@ record ExpectedRows(
         }
         return Optional.of(new ExpectedRows(key, label, isOfDeleted, reference, differing, ignored))
                 .filter(expected -> expected.difference(Optional.of(second)).isEmpty());
+    }
+
+    /** As in {@link Transaction#tables}. */
+    String tableName() {
+        return Write.tableName(reference.name().table());
     }
 
     List<List<String>> rowsOf(TableRows table) {

@@ -13,7 +13,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Compares the run of one point with the references. The first rule that matches counts. */
 final class Judgement {
@@ -55,7 +57,7 @@ final class Judgement {
         boolean isEqual = differences.isEmpty();
         long commits = commits(run);
         LongSummaryStatistics usual = baseline.range(this::commits);
-        if (!isEqual && commits > usual.getMax()) {
+        if (commits > usual.getMax() && differences.stream().anyMatch(this::mayComeFromSite)) {
             return of(Verdict.APPLIED_TWICE, tables() + ", and " + test());
         }
         if (hasPassed && !isEqual && commits < usual.getMin()) {
@@ -92,6 +94,9 @@ final class Judgement {
                     ? of(Verdict.NOT_RETRIED, "the test failed after 40001, which is safe to retry")
                     : of(Verdict.REPORTED, "nothing was repeated, and " + test());
         }
+        if (hasPassed && differences.stream().anyMatch(this::isWrittenMoreOften)) {
+            return of(Verdict.APPLIED_TWICE, tables() + ", and " + test());
+        }
         if (hasPassed && isEqual) {
             return of(Verdict.RECOVERED, "the test passed, and the tables are equal");
         }
@@ -104,6 +109,40 @@ final class Judgement {
         return observed.transactions.stream()
                 .filter(one -> !one.tables().isEmpty() && one.writes().equals(writes))
                 .count();
+    }
+
+    /**
+     * Rows that came and went count only against a site that puts them there, as into an outbox.
+     * Those of a lock table just show that there was another attempt.
+     */
+    private boolean mayComeFromSite(Difference difference) {
+        return !difference.from().isOfDeleted()
+                || original.writes().stream()
+                        .map(shape -> shape.toLowerCase(Locale.ROOT))
+                        .anyMatch(shape -> !shape.startsWith("delete ")
+                                && shape.contains(difference.from().tableName()));
+    }
+
+    /**
+     * Whether the application's usual transactions on a table have committed more often. They are
+     * known by their first statement, since a repetition may find its own row and update it instead
+     * of inserting it. They need not be the struck one, since a retry may span several.
+     */
+    private boolean isWrittenMoreOften(Difference difference) {
+        String table = difference.from().tableName();
+        Set<String> usual =
+                openings(baseline.first(), table).collect(Collectors.toCollection(TreeSet::new));
+        ToLongFunction<Observation> commits =
+                observed -> openings(observed, table).filter(usual::contains).count();
+        return !difference.from().isOfDeleted()
+                && commits.applyAsLong(run) > baseline.range(commits).getMax();
+    }
+
+    /** The shape of the first statement of each transaction that has committed to a table. */
+    private static Stream<String> openings(Observation observed, String table) {
+        return observed.transactions.stream()
+                .filter(one -> one.isOfSite() && one.tables().contains(table))
+                .map(one -> one.statements().getFirst().shape());
     }
 
     /**
