@@ -91,6 +91,23 @@ class FailureReportsTest {
     }
 
     @Test
+    void when_aNodeVotesBeforeItIsReady_then_itsRangesHaveRecovered() throws Exception {
+        RunResult result = Runs.of("test.yaml", """
+                scenario: the quorum comes back
+                clusters: { e: { nodes: 3, storage: heap } }
+                load: { app: { workload: kv, clients: 4, rate: 10/s, timeout: 1s } }
+                timeline: [{ at: 2s, kill: n2, for: 4s }, { at: 3s, kill: n3 }]
+                horizon: 14s
+                """, folder);
+
+        // The process starts at 6 s, and opens its store some 4 s later.
+        assertThat(new Account(result.variants().getFirst()).lostQuorums())
+                .singleElement()
+                .asString()
+                .matches("main.app/1.* lost their quorum at 3.0 s and recovered by 1[01].0 s");
+    }
+
+    @Test
     void when_rangesAreNeighbours_then_theyAreOneItem() {
         assertThat(Outage.inShort(List.of("system.meta", "a.t/10", "a.t/9", "a.t/11", "a.t/2")))
                 .isEqualTo("a.t/2, a.t/9 to /11 and system.meta");

@@ -123,7 +123,9 @@ public final class Availability {
             SimCluster cluster, List<NodeId> voters, BiPredicate<String, String> cuts) {
         List<String> working = voters.stream()
                 .flatMap(voter -> cluster.nodeOf(voter).stream())
-                .filter(node -> answers(node) && !node.host().disk().isStalled())
+                .filter(node -> node.hasOpenStore()
+                        && !node.host().cpu().isPaused()
+                        && !node.host().disk().isStalled())
                 .map(SimNode::name)
                 .toList();
         return working.stream()

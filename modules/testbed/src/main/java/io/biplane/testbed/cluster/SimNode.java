@@ -174,6 +174,11 @@ public final class SimNode {
         return isRunning() && cluster.observer().view(name()).isReady;
     }
 
+    /** Whether its replicas take part in Raft, which they do before the node is ready. */
+    boolean hasOpenStore() {
+        return isReady() || isRunning() && host.hasActor("/user/store");
+    }
+
     public boolean isDraining() {
         return isRunning() && cluster.observer().view(name()).isAtLeast(DrainStage.ENTERED);
     }
