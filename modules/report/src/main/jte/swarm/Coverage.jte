@@ -1,7 +1,6 @@
 @import io.biplane.report.outline.FailureWords
 @import gg.jte.support.ForSupport
 @import io.biplane.testbed.result.ChangesSeen
-@import java.util.stream.Stream
 @param SwarmPage page
 !{var swarm = page.swarm(); var changes = swarm.changes(); var total = swarm.faults().values().stream().mapToInt(count -> count).sum();}
 <h2 id="coverage">Faults that took effect</h2>
@@ -21,14 +20,18 @@
 <details><summary>State coverage</summary>
 <p>The number of runs with each state change: in total, and during each kind of fault.
 ${changes.pairs()} of ${changes.runs().size() * changes.faults().size()} combinations were seen.</p>
-<div class="wide"><table><tr><th>state change</th><th class="n">runs</th>
+<div class="wide"><table class="cards counts"><tr><th>state change</th><th class="n">runs</th>
 @for(var fault : changes.faults())
-  <th style="text-align:right">@for(var part : fault.split("(?<=_)"))${part}@if(part.endsWith("_"))<wbr>@endif@endfor</th>
+  <th class="fault">${fault}</th>
 @endfor
 </tr>
 @for(var kind : changes.runs().keySet())
-  !{var counts = Stream.concat(Stream.of(ChangesSeen.WHOLE_RUN), changes.faults().stream()).map(fault -> changes.runs(kind, fault)).toList();}
-  <tr><td>${kind}</td>@for(int runs : counts)<td class="${runs == 0 ? "n errors" : "n"}">${runs}</td>@endfor</tr>
+  <tr><td>${kind}</td><td class="n" data-head="runs">${changes.runs(kind, ChangesSeen.WHOLE_RUN)}</td>
+  @for(var fault : changes.faults())
+    !{int runs = changes.runs(kind, fault);}
+    <td class="${runs == 0 ? "n errors" : "n"}" data-head="${fault}">${runs}</td>
+  @endfor
+  </tr>
 @endfor
 </table></div>
 @if(!changes.missing().isEmpty())
@@ -38,11 +41,11 @@ ${changes.pairs()} of ${changes.runs().size() * changes.faults().size()} combina
 @if(!swarm.buggified().isEmpty())
   <details><summary>Buggify points</summary>
   <p>Points of the cluster's code (<code>buggify</code>) that were active in some runs.</p>
-  <div class="wide"><table>
+  <div class="wide"><table class="cards counts">
   <tr><th>point</th><th>what happens there</th><th class="n">active in runs</th><th class="n">fired in</th><th class="n">times</th></tr>
   @for(var each : swarm.buggified())
     <tr><td>${each.point().word()}</td><td>${each.point().summary()}</td>
-    <td class="n">${each.active()}</td><td class="n">${each.reached()}</td><td class="n">${each.fired()}</td></tr>
+    <td class="n" data-head="active in runs">${each.active()}</td><td class="n" data-head="fired in">${each.reached()}</td><td class="n" data-head="times">${each.fired()}</td></tr>
   @endfor
   </table></div></details>
 @endif

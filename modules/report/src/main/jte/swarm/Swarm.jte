@@ -2,6 +2,7 @@
 @import io.biplane.report.outline.Durations
 @import io.biplane.report.page.Html
 @import io.biplane.report.picture.OutagePicture
+@import io.biplane.report.picture.TimeAxis
 @import io.biplane.report.svg.Svg
 @import io.biplane.runner.swarm.Swarm
 @import java.util.List
@@ -10,7 +11,10 @@
 @param List<String> missed
 !{var swarm = page.swarm(); var failures = swarm.failures(); var worst = swarm.worst(SwarmPage.WORST_COUNT);}
 !{var colour = verdict.equals("HELD") ? "" : verdict.equals("BROKEN") || verdict.equals("DIVERGED") ? " failed" : " inconclusive";}
-@template.page.Page(title = "Swarm of " + swarm.runs().size() + " runs", rules = @`p:empty{display:none}`, body = @`
+@template.page.Page(title = "Swarm of " + swarm.runs().size() + " runs", rules = @`
+p:empty{display:none}th.fault{writing-mode:sideways-lr;vertical-align:middle}.counts td.n,th.fault{padding:3px 4px}
+@media screen and (max-width:760px){.cards.counts td.n{display:inline-block;margin:0 6px 2px 0}.counts td:first-child{font-weight:bold}}
+`, body = @`
 <p class="verdict${colour}"><b>${verdict}</b> ${page.counts()}</p>
 @if(!missed.isEmpty())
   <p>Too little coverage:</p><ul>@for(var floor : missed)<li>${page.withOwnCommands(floor)}</li>@endfor</ul>
@@ -53,7 +57,7 @@
     <p><a href="${Svg.href(SwarmFiles.folderOf(swarm, i))}/summary.html">All measures of ${swarm.files().get(i).path()}</a></p>
   @endif
   @if(swarm.files().size() <= SwarmPage.CHARTS_MAX && sweep.runs().stream().anyMatch(run -> run.outageNanos() > 0))
-    @template.page.Chart(OutagePicture.draw(sweep))
+    @template.page.FittedChart(new TimeAxis(0), frame -> OutagePicture.draw(sweep, frame))
   @endif
 @endfor
 !{var phases = swarm.outages();}
@@ -63,7 +67,7 @@
   and for each of several faults at once.</p>
   <div class="wide"><table class="cards"><tr><th>phase</th><th>$unsafe{OutageTable.bins()}</th><th class="n">longest</th><th>replay command</th></tr>
   @for(var phase : phases)
-    <tr><td>${phase.phase()}</td><td>$unsafe{OutageTable.histogram(phase)}</td>
+    <tr><td>${phase.phase()}</td><td>$unsafe{OutageTable.histogram(phase)}<div class="for-narrow" hidden>$unsafe{OutageTable.bins()}</div></td>
     <td class="n" data-head="longest">${phase.longestNanos() > 0 ? Durations.exact(phase.longestNanos()) : "none"}</td>
     <td>@if(phase.longestNanos() > 0)@template.page.Command(SwarmFiles.replayCommand(swarm, phase.longest()))@endif</td></tr>
   @endfor

@@ -1,6 +1,7 @@
 @import io.biplane.report.outline.FailureWords
 @import io.biplane.report.page.Html
 @import io.biplane.report.picture.OutagePicture
+@import io.biplane.report.picture.TimeAxis
 @import io.biplane.runner.sweep.FailureClass
 @import io.biplane.runner.sweep.SeedRun
 @import java.util.List
@@ -29,7 +30,7 @@
 @template.sweep.Shares("verdict", "seeds", page.verdicts())
 <h2>Longest outage per seed</h2>
 <p>The longest time in which operations were due and none succeeded. Point at a bar for its seed.</p>
-@template.page.Chart(OutagePicture.draw(sweep))
+@template.page.FittedChart(new TimeAxis(0), frame -> OutagePicture.draw(sweep, frame))
 @for(var variant : sweep.variants())
   !{var stops = sweep.stops(variant.label());}
   @if(!variant.label().isEmpty())<h2>${variant.label()}</h2>@endif

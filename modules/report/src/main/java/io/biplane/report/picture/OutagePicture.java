@@ -19,7 +19,10 @@ public final class OutagePicture {
     /** Bars thinner than this cannot be told apart or pointed at. */
     private static final double BAR_MIN = 2;
 
-    private static final double PLOT = TimeAxis.WIDTH - TimeAxis.LEFT - TimeAxis.RIGHT;
+    /** Room for the scale on a narrow screen. */
+    private static final double NARROW_LEFT = 56;
+
+    private static final double LEGEND_LINE = 18;
     /** Wider ones look like areas. */
     private static final double BAR_MAX = 24;
     /** Room that a seed's number takes. */
@@ -33,14 +36,20 @@ public final class OutagePicture {
 
     private final Svg svg = new Svg();
     private final List<SeedRun> runs;
+    private final boolean isNarrow;
+    private final double left;
+    private final double right;
     /** Seeds in one bar. */
     private final int group;
 
     private final double highestSeconds;
 
-    private OutagePicture(Sweep sweep) {
+    private OutagePicture(Sweep sweep, TimeAxis frame) {
         this.runs = sweep.runs();
-        this.group = (int) Math.max(1, StrictMath.ceil(runs.size() * BAR_MIN / PLOT));
+        this.isNarrow = frame.isNarrow();
+        this.left = isNarrow ? NARROW_LEFT : frame.left();
+        this.right = frame.right();
+        this.group = (int) Math.max(1, StrictMath.ceil(runs.size() * BAR_MIN / (right - left)));
         double longest = runs.stream().mapToDouble(SeedRun::outageNanos).max().orElse(0) / 1e9;
         double step = step(longest);
         this.highestSeconds = Math.max(step, StrictMath.ceil(longest / step) * step);
@@ -48,22 +57,27 @@ public final class OutagePicture {
 
     /** Draws all variants of a sweep. */
     public static String draw(Sweep sweep) {
-        OutagePicture picture = new OutagePicture(sweep);
+        return draw(sweep, new TimeAxis(0));
+    }
+
+    /** The same, as wide as the charts on an axis. */
+    public static String draw(Sweep sweep, TimeAxis frame) {
+        OutagePicture picture = new OutagePicture(sweep, frame);
         List<String> labels = sweep.header().scenarios().stream()
                 .map(scenario -> scenario.variant().label())
                 .toList();
         picture.legend();
-        double top = TOP;
+        double top = frame.isNarrow() ? TOP + LEGEND_LINE : TOP;
         for (String label : labels) {
             picture.strip(label, top);
             top += STRIP + GAP;
         }
         return picture.svg.finish(
-                TimeAxis.WIDTH, top, "Longest time without a successful operation, by seed");
+                frame.width(), top, "Longest time without a successful operation, by seed");
     }
 
     private void legend() {
-        double x = TimeAxis.LEFT;
+        double x = isNarrow ? 8 : left;
         for (SeedRun.Ending ending : SeedRun.Ending.values()) {
             svg.rect(x, 6, 10, 10, fill(ending), "");
             svg.label(x + 15, 15, word(ending), Lettering.SMALL);
@@ -72,21 +86,21 @@ public final class OutagePicture {
         String bars =
                 group == 1 ? "one bar per seed" : "one bar for the worst of " + group + " seeds";
         svg.label(
-                TimeAxis.WIDTH - TimeAxis.RIGHT,
-                15,
-                bars + "; the height is the longest outage",
+                right,
+                isNarrow ? 15 + LEGEND_LINE : 15,
+                bars + (isNarrow ? ": longest outage" : "; the height is the longest outage"),
                 Lettering.SMALL.in(Lettering.PALE.colour()).ending());
     }
 
     private void strip(String label, double top) {
-        svg.label(8, top - 6, Svg.cut(label, TimeAxis.WIDTH - 16, Lettering.BOLD), Lettering.BOLD);
+        svg.label(8, top - 6, Svg.cut(label, right, Lettering.BOLD), Lettering.BOLD);
         scale(top);
         int bars = (runs.size() + group - 1) / group;
-        double width = Math.min(BAR_MAX, PLOT / Math.max(1, bars));
+        double width = Math.min(BAR_MAX, (right - left) / Math.max(1, bars));
         for (int bar = 0; bar < bars; bar++) {
             List<SeedRun> seeds =
                     runs.subList(bar * group, Math.min(runs.size(), (bar + 1) * group));
-            bar(seeds, label, TimeAxis.LEFT + bar * width, width, top);
+            bar(seeds, label, left + bar * width, width, top);
         }
         seedLabels(width, bars, top + STRIP);
     }
@@ -95,9 +109,9 @@ public final class OutagePicture {
         double step = step(highestSeconds);
         for (int i = 0; i * step <= highestSeconds * 1.001; i++) {
             double y = y(i * step, top);
-            svg.line(TimeAxis.LEFT, y, TimeAxis.WIDTH - TimeAxis.RIGHT, y, "stroke=\"#d9e2ec\"");
+            svg.line(left, y, right, y, "stroke=\"#d9e2ec\"");
             svg.label(
-                    TimeAxis.LEFT - 6,
+                    left - 6,
                     y + 4,
                     Svg.number(step < 1 ? i * step * 1000 : i * step) + (step < 1 ? " ms" : " s"),
                     Lettering.SMALL.ending());
@@ -147,7 +161,7 @@ public final class OutagePicture {
         int step = (int) StrictMath.ceil(SEED_LABEL / width);
         for (int bar = 0; bar < bars; bar += step) {
             svg.label(
-                    TimeAxis.LEFT + (bar + 0.5) * width,
+                    left + (bar + 0.5) * width,
                     y + 14,
                     String.valueOf(runs.get(bar * group).seed()),
                     Lettering.SMALL.centred());

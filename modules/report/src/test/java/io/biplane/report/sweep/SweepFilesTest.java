@@ -80,6 +80,10 @@ class SweepFilesTest {
         assertThat(folder.resolve("outages.svg"))
                 .content()
                 .contains("seed 1: failed", "seed 2: failed");
+        assertThat(folder.resolve("summary.html"))
+                .content()
+                .containsSubsequence(
+                        "class=\"for-narrow\"", "the worst of 4 seeds", "seed 2: failed");
     }
 
     @Test
