@@ -5,10 +5,10 @@ import io.biplane.runner.swarm.Swarm;
 import io.biplane.runner.swarm.SwarmRun;
 import io.biplane.runner.sweep.Sweep;
 import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.testbed.files.TextFile;
 import io.biplane.testbed.files.WholeFile;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -26,10 +26,9 @@ public final class SwarmFiles {
 
     /** Adds a run as it ends: whatever becomes of the process, what was found is kept. */
     public static void add(Swarm.File file, SwarmRun run, Path folder) throws IOException {
-        Files.writeString(
+        TextFile.write(
                 folder.resolve(RESULTS),
                 RunLines.json(file, run),
-                StandardCharsets.UTF_8,
                 StandardOpenOption.CREATE,
                 StandardOpenOption.APPEND);
     }

@@ -1,8 +1,9 @@
 package io.biplane.search.store;
 
+import io.biplane.testbed.files.TextFile;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -80,7 +81,7 @@ public record RunFolder(Path root, Path path) {
             }
             Files.createSymbolicLink(link, target);
         } catch (UnsupportedOperationException | java.nio.file.FileSystemException noLinks) {
-            Files.writeString(root.resolve(name + ".txt"), target + "\n", StandardCharsets.UTF_8);
+            TextFile.write(root.resolve(name + ".txt"), target + "\n");
         }
     }
 
@@ -97,15 +98,14 @@ public record RunFolder(Path root, Path path) {
 
     /** Writes a file of the folder. */
     public void write(String name, String text) throws IOException {
-        Files.writeString(path.resolve(name), text, StandardCharsets.UTF_8);
+        TextFile.write(path.resolve(name), text);
     }
 
     /** Adds a line, with the wall-clock time, to {@code biplane.log}. */
     public void log(Instant now, String text) throws IOException {
-        Files.writeString(
+        TextFile.write(
                 path.resolve("biplane.log"),
                 now + " " + text + "\n",
-                StandardCharsets.UTF_8,
                 StandardOpenOption.CREATE,
                 StandardOpenOption.APPEND);
     }

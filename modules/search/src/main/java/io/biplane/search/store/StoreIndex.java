@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 
 import io.biplane.report.past.StorePage;
+import io.biplane.testbed.files.TextFile;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -68,7 +69,7 @@ final class StoreIndex {
             }
         }
         Path fresh = root.resolve(NAME + "." + writer);
-        Files.writeString(fresh, StorePage.render(rows, older), StandardCharsets.UTF_8);
+        TextFile.write(fresh, StorePage.render(rows, older));
         Files.move(fresh, page, StandardCopyOption.REPLACE_EXISTING);
     }
 

@@ -11,11 +11,11 @@ import io.biplane.scenario.model.Lineage;
 import io.biplane.search.process.BuildId;
 import io.biplane.search.process.CommandFailure;
 import io.biplane.search.seeds.SeedList;
+import io.biplane.testbed.files.TextFile;
 import io.biplane.testbed.files.WholeFile;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -114,8 +114,7 @@ public record Journal(Path path) {
 
     /** Adds a run; for any thread. */
     public synchronized void add(SwarmRun run) throws IOException {
-        Files.writeString(
-                path, Json.write(run) + "\n", StandardCharsets.UTF_8, StandardOpenOption.APPEND);
+        TextFile.write(path, Json.write(run) + "\n", StandardOpenOption.APPEND);
     }
 
     /** Adds again those of the runs that took another course elsewhere: that may not recur. */

@@ -17,7 +17,6 @@ import org.slf4j.event.KeyValuePair;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -158,11 +157,8 @@ public final class NodeLogs implements AutoCloseable {
         try {
             BufferedWriter writer = writers.get(host);
             if (writer == null) {
-                writer = Files.newBufferedWriter(
-                        folder.resolve(host + ".log"),
-                        StandardCharsets.UTF_8,
-                        StandardOpenOption.CREATE,
-                        ifPresent);
+                writer = TextFile.open(
+                        folder.resolve(host + ".log"), StandardOpenOption.CREATE, ifPresent);
                 writers.put(host, writer);
                 tellZero(host);
             }

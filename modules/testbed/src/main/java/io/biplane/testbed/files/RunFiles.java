@@ -12,7 +12,6 @@ import io.biplane.testbed.history.HistoryEvent;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -70,8 +69,7 @@ public final class RunFiles implements AutoCloseable {
     /** Writes the clients' history, as JSON lines and as text for eyes. */
     public void history(List<HistoryEvent> history) {
         try (JsonGenerator out = generator("history.jsonl");
-                BufferedWriter text = Files.newBufferedWriter(
-                        folder.resolve("history.txt"), StandardCharsets.UTF_8)) {
+                BufferedWriter text = TextFile.open(folder.resolve("history.txt"))) {
             StringBuilder line = new StringBuilder();
             for (HistoryEvent event : history) {
                 write(out, event);
@@ -148,8 +146,7 @@ public final class RunFiles implements AutoCloseable {
     }
 
     private JsonGenerator generator(String name) throws IOException {
-        JsonGenerator generator = json.createGenerator(
-                Files.newBufferedWriter(folder.resolve(name), StandardCharsets.UTF_8));
+        JsonGenerator generator = json.createGenerator(TextFile.open(folder.resolve(name)));
         generator.setPrettyPrinter(new MinimalPrettyPrinter("\n"));
         return generator;
     }

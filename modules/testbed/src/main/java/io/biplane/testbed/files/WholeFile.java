@@ -2,7 +2,6 @@ package io.biplane.testbed.files;
 
 import java.io.IOException;
 import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -88,7 +87,7 @@ public final class WholeFile {
     }
 
     private static void fill(Path file, Content content) throws IOException {
-        try (Writer writer = Files.newBufferedWriter(file, StandardCharsets.UTF_8)) {
+        try (Writer writer = TextFile.open(file)) {
             content.writeTo(writer);
         }
     }

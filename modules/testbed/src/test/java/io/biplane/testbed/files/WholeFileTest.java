@@ -34,6 +34,17 @@ class WholeFileTest {
     }
 
     @Test
+    void a_text_that_was_cut_inside_an_emoji_is_still_written() throws IOException {
+        String cut = "😀 and 😀".substring(0, 8) + "...";
+
+        WholeFile.write(folder.resolve("results"), cut);
+        TextFile.write(folder.resolve("journal"), cut);
+
+        assertThat(Files.readString(folder.resolve("results"))).isEqualTo("😀 and ?...");
+        assertThat(Files.readString(folder.resolve("journal"))).isEqualTo("😀 and ?...");
+    }
+
+    @Test
     void a_link_stays_one_also_if_it_leads_nowhere_yet() throws IOException {
         Path link = Files.createSymbolicLink(folder.resolve("link"), Path.of("table"));
 
