@@ -147,7 +147,7 @@ final class DrawnValues {
     private Optional<Object> basic(Class<?> type) {
         if (type == int.class) {
             return Optional.of((int) number(31));
-        } else if (type == long.class) {
+        } else if (type == long.class || type == Long.class) {
             return Optional.of(number(63));
         } else if (type == boolean.class) {
             return Optional.of(random.chance(0.5));
