@@ -443,7 +443,8 @@ class ZoneStatementsTest {
                 .containsExactly("ok");
         assertThat(ranges("t", "lease_holder").get(1)).isEqualTo(holder);
 
-        assertThat(column("main", "ALTER TABLE t SCATTER", "pretty")).hasSize(4);
-        assertThat(Set.copyOf(ranges("t", "replicas"))).hasSizeGreaterThan(2);
+        main("ALTER TABLE t SPLIT AT SELECT g FROM generate_series(4, 11) g");
+        assertThat(column("main", "ALTER TABLE t SCATTER", "pretty")).hasSize(12);
+        assertThat(Set.copyOf(ranges("t", "replicas"))).hasSizeGreaterThan(5);
     }
 }

@@ -33,10 +33,10 @@ public class FailoverTest {
     public static final String LATEST = ALTER + "COMPLETE REPLICATION TO LATEST";
     static final String COUNT = "SELECT count(*) FROM t";
 
-    private static final int RANGES = 30;
     private static final Span COPY = TenantKeys.span(new TenantId(3));
 
     private ReplicationPair pair;
+    private int rangeCount = 30;
 
     @AfterEach
     void close() {
@@ -222,7 +222,7 @@ public class FailoverTest {
     }
 
     private void onEachRange(String virtualCluster, String statement) {
-        for (int k = 1; k <= RANGES; k++) {
+        for (int k = 1; k <= rangeCount; k++) {
             pair.run(virtualCluster, statement + " WHERE k = " + k);
         }
     }
@@ -230,10 +230,10 @@ public class FailoverTest {
     /** Pauses the job's node when it has reverted the first of many deletes, and returns it. */
     private SimNode pauseWhileReverting(int nodeCount) {
         pair = ReplicationPair.of(nodeCount);
-        pair.load("east.main", RANGES);
+        pair.load("east.main", rangeCount);
         pair.run(
                 "east.main",
-                "ALTER TABLE t SPLIT AT SELECT g FROM generate_series(2, " + RANGES + ") g");
+                "ALTER TABLE t SPLIT AT SELECT g FROM generate_series(2, " + rangeCount + ") g");
         pair.run(STANDBY, CREATE);
         Timestamp time = pair.catchUp(30);
         onEachRange("east.main", "DELETE FROM t");
@@ -261,6 +261,7 @@ public class FailoverTest {
     @Test
     @Tag("slow")
     void when_theNodeDiesAfterACheckpointOfTheRevert_then_theNextAttemptFinishesIt() {
+        rangeCount = 140; // more than two rounds of the 64 that are reverted at a time
         SimNode node = pauseWhileReverting(1);
         pair.runFor(16);
         node.host().resume();
@@ -272,7 +273,7 @@ public class FailoverTest {
         pair.runUntil(node::isReady, 30);
         serve(20);
 
-        assertThat(pair.rows("west.main", COUNT)).containsExactly(String.valueOf(RANGES));
+        assertThat(pair.rows("west.main", COUNT)).containsExactly(String.valueOf(rangeCount));
     }
 
     /** The resumed node sends its next reverts before it learns that the job was adopted. */
@@ -289,7 +290,7 @@ public class FailoverTest {
 
         assertThat(pair.changes(SqlServerChange.JobAdopted.class)).isNotEmpty();
         assertThat(pair.rows("west.main", COUNT + " WHERE v = 'in service'"))
-                .containsExactly(String.valueOf(RANGES));
+                .containsExactly(String.valueOf(rangeCount));
         assertThat(pair.jobs(STANDBY)).containsExactly("succeeded", "running");
     }
 }

@@ -100,6 +100,10 @@ class ObjectPrivilegesTest {
             sessions.test.runFor(2);
             uses.forEach(use -> assertThat(answer(ada, use)).as(use).contains("7"));
             run(ada, "BEGIN", uses.get(0));
+            if (step[0].contains(" ON t ")) {
+                // A table's privileges change by a schema change, which waits for the transaction.
+                run(ada, "ROLLBACK", "BEGIN");
+            }
             run(root, step[0]);
             assertThat(answer(ada, uses.get(0))).as(step[0]).isEqualTo(step[2]);
             run(ada, "ROLLBACK");

@@ -259,7 +259,7 @@ class PostgresPortTest {
                     PostgresMessages.query("SET idle_in_transaction_session_timeout = '1s'"));
             slow.isReading = false;
             slow.send(PostgresMessages.query(
-                    "BEGIN; SELECT repeat('x', 1000) FROM generate_series(1, 500); COMMIT"));
+                    "BEGIN; SELECT repeat('x', 1000) FROM generate_series(1, 1100); COMMIT"));
             test.runFor(61); // beyond the limit of a login
 
             slow.isReading = true;

@@ -127,20 +127,22 @@ class UncertaintyTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"DROP INDEX a@i", "DROP TABLE a; CREATE TABLE a (k INT8 PRIMARY KEY, v INT8)"
-            })
-    void when_whatWasReadByIsGone_then_theTransactionDoesNotMoveUp(String change) {
+    @ValueSource(strings = {"DROP INDEX a@i", "DROP TABLE a"})
+    void when_whatWasReadByIsBeingDropped_then_itStaysWhileTheTransactionMovesUp(String change) {
         run(writer, "CREATE TABLE a (k INT8 PRIMARY KEY, v INT8)");
         run(writer, "CREATE INDEX i ON a (v)");
         run(reader, "ROLLBACK");
         run(reader, "BEGIN");
         assertThat(run(reader, "SELECT k FROM a WHERE v = 1")).isEqualTo("[]");
-        for (String statement : change.split("; ")) {
-            run(writer, statement);
-        }
-        run(writer, "INSERT INTO a VALUES (1, 1)");
         write("UPDATE t SET v = 7 WHERE k = 2");
-        assertThat(refusal("SELECT v FROM t WHERE k = 2")).contains("40001");
+        int replies = writer.replies.size();
+        writer.send(change);
+        test.runFor(2);
+
+        assertThat(run(reader, "SELECT v FROM t WHERE k = 2")).isEqualTo("[[7]]");
+        assertThat(run(reader, "SELECT k FROM a WHERE v = 1")).isEqualTo("[]");
+        assertThat(writer.replies).as("the change waits").hasSize(replies);
+        run(reader, "COMMIT");
+        test.runUntil(() -> writer.replies.size() > replies, 10);
     }
 }
