@@ -30,14 +30,16 @@ class DrainPageTest {
 
     @Test
     void a_query_that_ran_again_is_blamed_on_its_flow_and_not_on_sessions() throws Exception {
+        // Flows are refused while statement statistics are written, so there must be many.
+        String busy = TEXT.replace("60/s", "150/s").replace("statements: 200", "statements: 2000");
         RunResult result = Runs.of(
-                "drain.yaml", TEXT + "timeline: [{ at: 3s, drain: n3 }]\nhorizon: 7s\n", folder);
+                "drain.yaml", busy + "timeline: [{ at: 3s, drain: n3 }]\nhorizon: 7s\n", folder);
 
         Explained slowest = result.variants().get(0).details().explanations().slowest().stream()
                 .filter(one -> one.phase().equals("during drain n3"))
                 .findFirst()
                 .orElseThrow();
-        assertThat(slowest.path().reruns()).isNotEmpty();
+        assertThat(slowest.path().reruns()).as(Cause.words(slowest.chain())).isNotEmpty();
         assertThat(slowest.chain().get(0).kind()).isEqualTo(Cause.Kind.FLOW);
         assertThat(Cause.words(slowest.chain()))
                 .containsSubsequence(

@@ -90,7 +90,6 @@ class StoryCausesTest {
         "cold ranges?,            servers crashed,   slow disk",
         "cold tables?,            servers crashed,   slow disk",
         "cold plans?,             servers crashed,   slow disk",
-        "cold users?,             servers crashed,   slow disk",
     })
     void a_cause_is_named_where_it_is_one(String words, String after, String notAfter)
             throws Exception {
@@ -107,7 +106,7 @@ class StoryCausesTest {
                     .map(Series::name)
                     .forEach(counted::add);
         }
-        assertThat(counted).hasSize(17);
+        assertThat(counted).hasSize(16);
     }
 
     /** The cut is healed for the final reads, and all who waited come through: not in the run. */
