@@ -75,8 +75,11 @@ record Reading(String text, OptionalDouble number, Kind kind) {
 
     /** An error fits only an expected error. */
     boolean fits(Expected expected) {
-        return kind == (expected instanceof Expected.Failure ? Kind.ERROR : Kind.VALUE)
-                && expected.fits(text, number);
+        Kind wanted = switch (expected) {
+            case Expected.Failure _ -> Kind.ERROR;
+            case Expected.Within _, Expected.Words _ -> Kind.VALUE;
+        };
+        return kind == wanted && expected.fits(text, number);
     }
 
     /** The expectation for a message. */

@@ -2,14 +2,9 @@ package io.biplane.sql.exec;
 
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
-import io.biplane.sql.ast.IndexOptions.Partitioning;
-import io.biplane.sql.catalog.Partition;
-import io.biplane.sql.catalog.StoredTable;
-import io.biplane.sql.catalog.TableDescriptor;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * What one statement did, counted so that the caller can charge virtual CPU time for it. One object
@@ -166,17 +161,9 @@ public final class WorkCounters {
         return readsAllRegions;
     }
 
-    /** Names the tables whose partitions {@link #noteRead} counts. */
-    public void watch(Key tenantPrefix, List<TableDescriptor> tables) {
-        unread = tables.stream()
-                .filter(table -> table.keyLayout().partitioning() != Partitioning.NONE)
-                .map(table -> new StoredTable(tenantPrefix, table))
-                .flatMap(table ->
-                        Stream.concat(Stream.of(table.primary()), table.secondary().stream()))
-                .filter(index -> index.partitions().size() > 1)
-                .<List<Span>>map(index -> new ArrayList<>(
-                        index.partitions().stream().map(Partition::span).toList()))
-                .toList();
+    /** Names the partitions, per index, that {@link #noteRead} counts. */
+    public void watch(List<List<Span>> partitions) {
+        unread = partitions.stream().<List<Span>>map(ArrayList::new).toList();
     }
 
     public void noteRead(Span span) {

@@ -4,11 +4,13 @@ import io.biplane.base.async.Async;
 import io.biplane.base.async.Promise;
 import io.biplane.base.async.Unit;
 import io.biplane.base.invariant.InvariantViolation;
+import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.StatusPort;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.Expr;
+import io.biplane.sql.ast.IndexOptions.Partitioning;
 import io.biplane.sql.ast.Isolation;
 import io.biplane.sql.ast.JobStatement;
 import io.biplane.sql.ast.RangeStatement;
@@ -17,6 +19,8 @@ import io.biplane.sql.ast.Statement;
 import io.biplane.sql.ast.StatusStatement;
 import io.biplane.sql.bind.BoundStatement.Output;
 import io.biplane.sql.catalog.CatalogSnapshot;
+import io.biplane.sql.catalog.Partition;
+import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.change.ChangeExecutor;
 import io.biplane.sql.change.ReadTables;
@@ -52,6 +56,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Runs planned statements, within the session's transaction or, with retries, in one of their own.
@@ -366,7 +371,7 @@ final class QueryRunner {
                 compiled.evaluators(),
                 view);
         view.runsIn(counting);
-        run.work().watch(server.tenantPrefix(), compiled.plan().tables());
+        run.work().watch(partitions(compiled.plan().tables()));
         run.statistics().ifPresent(statistics -> statistics.begin(compiled.plan()));
         return new ExecContext(
                 counting,
@@ -619,5 +624,17 @@ final class QueryRunner {
         List<ResultColumn> columns = new ArrayList<>(outputs.size());
         outputs.forEach(output -> columns.add(new ResultColumn(output.name(), output.type())));
         return Collections.unmodifiableList(columns);
+    }
+
+    /** The spans of each index that has several partitions. */
+    private List<List<Span>> partitions(List<TableDescriptor> tables) {
+        return tables.stream()
+                .filter(table -> table.keyLayout().partitioning() != Partitioning.NONE)
+                .map(table -> new StoredTable(server.tenantPrefix(), table))
+                .flatMap(table ->
+                        Stream.concat(Stream.of(table.primary()), table.secondary().stream()))
+                .filter(index -> index.partitions().size() > 1)
+                .map(index -> index.partitions().stream().map(Partition::span).toList())
+                .toList();
     }
 }
