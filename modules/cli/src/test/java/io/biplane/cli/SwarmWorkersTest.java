@@ -447,7 +447,7 @@ class SwarmWorkersTest {
         assertThat(HostPort.parse("localhost:7070")).isEqualTo(HostPort.parse("7070"));
         assertThat(wrong.err().lines().filter(line -> line.startsWith("biplane: ")))
                 .containsExactly(
-                        "biplane: --jobs has to be 1 or more, is 0; 0 is for a swarm with --bind",
+                        "biplane: --jobs has to be 1 or more, is 0; 0 needs --bind",
                         "biplane: --bind: 'here' is no address; write HOST:PORT, such as"
                                 + " 127.0.0.1:7070",
                         "biplane: --resume: there is no " + folder.resolve("journal.jsonl")

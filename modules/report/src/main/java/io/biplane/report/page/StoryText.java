@@ -1,6 +1,7 @@
 package io.biplane.report.page;
 
 import io.biplane.report.outline.Account;
+import io.biplane.report.outline.Story;
 import io.biplane.runner.api.VariantResult;
 
 import java.util.List;
@@ -10,10 +11,11 @@ import java.util.Locale;
 public final class StoryText {
     private StoryText() {}
 
-    /** A line each: {@code 12.0s timeline kill n2}. */
+    /** A line each: {@code 12.0s timeline kill n2}. The caller prints the failed checks. */
     public static List<String> of(VariantResult variant) {
         return new Account(variant)
                 .story().stream()
+                        .filter(line -> line.voice() != Story.Voice.CHECK)
                         .map(line -> String.format(
                                 Locale.ROOT,
                                 "%7.3fs  %-8s  %s",
