@@ -67,11 +67,11 @@
     <pgjdbc.version>42.7.15</pgjdbc.version>
     <prometheus.version>1.10.0</prometheus.version>
     <re2j.version>1.9</re2j.version>
-    <stringprep.version>2.4</stringprep.version>
+    <stringprep.version>2.5</stringprep.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <testcontainers.version>2.0.5</testcontainers.version>
-    <junit.version>5.14.5</junit.version>
+    <junit.version>6.1.3</junit.version>
     <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.1</archunit.version>

@@ -6,7 +6,7 @@ work="$(mktemp -d)"
 trap 'rm -rf "$work"' EXIT
 cd "$work"
 : > "$vendor/versions.txt"
-for package in preact@11.3.0 htm@3.1.1 uplot@1.6.32; do
+for package in preact@11.3.1 htm@3.1.1 uplot@1.6.32; do
   name="${package%@*}"
   mkdir "$name"
   tar -xzf "$(npm pack --silent "$package")" -C "$name" --strip-components 1

@@ -12,9 +12,7 @@
   <description>Chaos tests of Spring Boot applications: a context per seed, inside the simulation</description>
 
   <properties>
-    <spring-boot.version>4.2.0</spring-boot.version>
-    <!-- Spring 7 needs JUnit 6. -->
-    <junit.version>6.1.3</junit.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
     <tests.agent>"-javaagent:${project.build.directory}/agent.jar"</tests.agent>
   </properties>
 

@@ -223,6 +223,7 @@ class CheckTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '`',
             value = {
                 "-m registrs                         | there is no model 'registrs' (did you mean 'registers'?)",
                 "-m list-append:serialisable         | there is no level 'serialisable' (did you mean 'serializable'?)",

@@ -1,5 +1,7 @@
 package io.biplane.junit.instance;
 
+import static java.util.Objects.requireNonNull;
+
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -34,26 +36,31 @@ record SeedStore(
         return cast(get(key), type);
     }
 
-    /** JUnit 6's name of {@link #getOrComputeIfAbsent}. */
-    public <K, V> @Nullable Object computeIfAbsent(K key, Function<K, V> create) {
+    @Override
+    public <K, V> Object computeIfAbsent(K key, Function<? super K, ? extends V> create) {
+        return requireNonNull(getOrComputeIfAbsent(key, create));
+    }
+
+    @Override
+    public <K, V> V computeIfAbsent(K key, Function<? super K, ? extends V> create, Class<V> type) {
+        return requireNonNull(getOrComputeIfAbsent(key, create, type));
+    }
+
+    @Override
+    @SuppressWarnings("deprecation") // JUnit 5 has no other name for it.
+    public <K, V extends @Nullable Object> @Nullable Object getOrComputeIfAbsent(
+            K key, Function<? super K, ? extends V> create) {
         if (get(key) == null) {
             put(key, create.apply(key));
         }
         return get(key);
     }
 
-    public <K, V> @Nullable V computeIfAbsent(K key, Function<K, V> create, Class<V> type) {
-        return cast(computeIfAbsent(key, create), type);
-    }
-
     @Override
-    public <K, V> @Nullable Object getOrComputeIfAbsent(K key, Function<K, V> create) {
-        return computeIfAbsent(key, create);
-    }
-
-    @Override
-    public <K, V> @Nullable V getOrComputeIfAbsent(K key, Function<K, V> create, Class<V> type) {
-        return computeIfAbsent(key, create, type);
+    @SuppressWarnings("deprecation")
+    public <K, V extends @Nullable Object> @Nullable V getOrComputeIfAbsent(
+            K key, Function<? super K, ? extends V> create, Class<V> type) {
+        return cast(getOrComputeIfAbsent(key, create), type);
     }
 
     @Override
@@ -73,7 +80,8 @@ record SeedStore(
 
     /** Unlike {@link Class#cast}, it accepts a primitive type. */
     @SuppressWarnings("unchecked")
-    private static <V> @Nullable V cast(@Nullable Object value, Class<V> type) {
+    private static <V extends @Nullable Object> @Nullable V cast(
+            @Nullable Object value, Class<V> type) {
         return (V) MethodType.methodType(type).wrap().returnType().cast(value);
     }
 }

@@ -112,6 +112,7 @@ final class StepsOfClustersTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '`',
             value = {
                 "upgrade_binary: { node: n3, version: '25.4' } |",
                 "drain: { node: n3, shutdown: true } |",

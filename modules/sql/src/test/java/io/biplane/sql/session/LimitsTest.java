@@ -213,7 +213,7 @@ class LimitsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '~', quoteCharacter = '`', textBlock = """
             0A000 # sum(unnest(ARRAY[1]))
             0A000 # count(*) FILTER (WHERE generate_series(1, 2) > 1)
             0A000 # lag(generate_series(1, 2)) OVER ()
@@ -248,7 +248,7 @@ class LimitsTest {
 
     /** In steps as many as the product of their lengths, these would take minutes or hours. */
     @ParameterizedTest
-    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+    @CsvSource(delimiter = '#', commentCharacter = '~', quoteCharacter = '`', textBlock = """
             repeat('a', 2000000) NOT LIKE '%' || repeat('a', 1000000) || 'b'
             repeat('a', 2000000) NOT LIKE '%' || repeat('a_', 500000) || 'b'
             repeat('a', 2000000) || 'bc' LIKE '%' || repeat('a', 1000000) || 'b%'
