@@ -19,6 +19,7 @@ import io.biplane.kv.change.KvChange;
 import io.biplane.kv.clock.ClockDoor;
 import io.biplane.kv.clock.HybridClock;
 import io.biplane.kv.codec.RangeCodec;
+import io.biplane.kv.keys.Keyspace;
 import io.biplane.kv.keys.MetaKeys;
 import io.biplane.kv.keys.SpanConfigKeys;
 import io.biplane.kv.txn.Routed;
@@ -201,8 +202,10 @@ final class RouterCore {
             return;
         }
         Key first = send.batch.requests().get(0).span().start();
+        // The meta range cannot be looked up, since it holds the addressing records.
+        boolean mayForget = !isLookedUp && !Keyspace.META.contains(first);
         Optional<RangeCache.Entry> entry = cache.find(first)
-                .filter(known -> isLookedUp || !Buggify.at(BuggifyPoint.ROUTING_RANGE_FORGOTTEN));
+                .filter(known -> !mayForget || !Buggify.at(BuggifyPoint.ROUTING_RANGE_FORGOTTEN));
         if (entry.isEmpty()) {
             lookup(send.id, first, nowNanos);
         } else if (holdsAll(entry.get().descriptor(), send.batch)) {

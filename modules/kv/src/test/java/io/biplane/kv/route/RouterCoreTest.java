@@ -2,14 +2,19 @@ package io.biplane.kv.route;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.base.buggify.Buggify;
+import io.biplane.base.buggify.BuggifyPoint;
 import io.biplane.base.id.NodeId;
+import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
+import io.biplane.base.random.SimRandom;
 import io.biplane.kv.api.BatchReply;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.kv.api.RangeDescriptor;
+import io.biplane.kv.keys.MetaKeys;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 class RouterCoreTest {
     private static final RangeDescriptor TABLE = RangeCacheTest.range(7, 0, 10, 1, 1, 2, 3);
@@ -45,6 +51,22 @@ class RouterCoreTest {
         assertThat(router.finished(1)).isEqualTo(NOTHING);
         assertThat(router.finished(2)).isEqualTo(NOTHING);
         assertThat(router.changes()).containsExactly("kv.cache_miss lookup");
+    }
+
+    @Test
+    void when_ranges_are_forgotten_then_the_meta_range_is_not() {
+        Buggify buggify = new Buggify(
+                Set.of(BuggifyPoint.ROUTING_RANGE_FORGOTTEN),
+                name -> new SimRandom(1, name),
+                _ -> {});
+        KvRequest records = new KvRequest.Scan(MetaKeys.lookup(TenantId.SYSTEM, Key.MIN), 1, false);
+        buggify.within(() -> {
+            for (long sendId = 1; sendId <= 500; sendId++) {
+                router.send(sendId, records);
+            }
+        });
+        assertThat(router.routes()).hasSize(500);
+        assertThat(router.changes()).isEmpty();
     }
 
     @Test
