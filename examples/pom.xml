@@ -39,14 +39,6 @@
             <configuration><artifact>org.junit.platform:junit-platform-launcher:1.10.5</artifact></configuration>
           </execution>
           <execution>
-            <id>junit-6</id><phase>process-test-resources</phase><goals><goal>get</goal></goals>
-            <configuration><artifact>org.junit.jupiter:junit-jupiter:6.1.3</artifact></configuration>
-          </execution>
-          <execution>
-            <id>launcher-6</id><phase>process-test-resources</phase><goals><goal>get</goal></goals>
-            <configuration><artifact>org.junit.platform:junit-platform-launcher:6.1.3</artifact></configuration>
-          </execution>
-          <execution>
             <id>pgjdbc</id><phase>process-test-resources</phase><goals><goal>get</goal></goals>
             <configuration><artifact>org.postgresql:postgresql:42.7.15</artifact></configuration>
           </execution>

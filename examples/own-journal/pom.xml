@@ -20,7 +20,7 @@
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-storage</artifactId></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-persistence-typed_2.13</artifactId><version>2.8.5</version></dependency>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-junit</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>5.14.5</version><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>6.1.3</version><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>1.6.10</version><scope>test</scope></dependency>
   </dependencies>
 
