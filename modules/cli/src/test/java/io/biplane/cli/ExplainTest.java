@@ -66,7 +66,8 @@ class ExplainTest {
         assertThat(session.run("explain", run, "--at", "2s")).as(session.err()).isEqualTo(0);
         assertThat(session.out())
                 .contains("At 2.000 s:", "pause n", "kv had no answer for")
-                .containsPattern("Why: .* it stood still from 1.0 s on; .*pause n\\d at 1.0 s\\.");
+                .containsPattern("Why: .* it stood still from 1.0 s on;"
+                        + " the cause was the step \"pause n\\d\" at 1.0 s\\.");
     }
 
     @Test
