@@ -2,6 +2,15 @@ package io.biplane.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.kv.api.LeaseKind;
+import io.biplane.runner.api.RunHeader;
+import io.biplane.runner.api.RunRequest;
+import io.biplane.runner.api.ScenarioEngine;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
+import io.biplane.search.failover.FailoverRun;
+import io.biplane.search.failover.FailoverTable;
+import io.biplane.search.failover.Failure;
 import io.biplane.testkit.Golden;
 
 import org.junit.jupiter.api.Tag;
@@ -96,15 +105,33 @@ final class FailoverTest {
                 .contains("by design nobody takes them");
     }
 
-    /** With this seed one range needs a second election, when the node has ended itself. */
+    /** Exit code 0 says that every time outside its published range has a reason. */
     @Test
     @Tag("slow")
-    void a_second_election_is_told() {
+    void ranges_that_wait_for_a_stalled_node_to_exit_are_explained() {
         Session session = new Session();
-        assertThat(session.run(
-                        "failover", "--failures", "1", "--only", "disk_stall", "--seed", "20"))
+        assertThat(session.run("failover", "--failures", "1", "--only", "disk_stall"))
+                .as(session.out())
                 .isZero();
-        assertThat(session.out()).contains("disk stall: Some ranges needed a second election");
+        assertThat(session.out())
+                .containsPattern("disk stall +expiration lease +lease taken .* to 2\\d\\.\\d+\\)")
+                .contains("disk stall: A node whose disk hangs is heard");
+    }
+
+    /** The survivors hear nobody for longer than the published 6.3 s, so first elections fail. */
+    @Test
+    void a_second_election_is_told() throws Exception {
+        String apart = ", { at: 2s, partition: { between: [n2, n3, n4, n5] }, for: 6400ms }]\n";
+        String text = Failure.KILL.scenario(LeaseKind.LEADER).replaceFirst("]\n$", apart);
+        ScenarioFile file = ScenarioFile.parse("failover", text, Overrides.NONE);
+        RunHeader header = new RunHeader(file.scenarios(1), file.file(), "", List.of());
+        FailoverRun run = new FailoverRun(1, LeaseKind.LEADER);
+        FailoverTable table = new FailoverTable();
+
+        ScenarioEngine.installed().orElseThrow().run(RunRequest.measuring(header, run::isOver), run);
+        table.add(Failure.KILL, LeaseKind.LEADER, run.takeovers());
+
+        assertThat(table.rows().text()).contains("kill: Some ranges needed a second election");
     }
 
     /** With this seed a range is prone to need a second election. */
