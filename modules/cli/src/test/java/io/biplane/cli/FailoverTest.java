@@ -128,7 +128,9 @@ final class FailoverTest {
         FailoverRun run = new FailoverRun(1, LeaseKind.LEADER);
         FailoverTable table = new FailoverTable();
 
-        ScenarioEngine.installed().orElseThrow().run(RunRequest.measuring(header, run::isOver), run);
+        ScenarioEngine.installed()
+                .orElseThrow()
+                .run(RunRequest.measuring(header, run::isOver), run);
         table.add(Failure.KILL, LeaseKind.LEADER, run.takeovers());
 
         assertThat(table.rows().text()).contains("kill: Some ranges needed a second election");
