@@ -63,7 +63,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Three versions of JUnit, each with its console launcher, for ConsoleLauncherTest. -->
+        <!-- Two versions of JUnit 5, each with its console launcher, for ConsoleLauncherTest. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
@@ -74,7 +74,6 @@
               <artifactItems>
                 <artifactItem><groupId>org.junit.platform</groupId><artifactId>junit-platform-console-standalone</artifactId><version>1.10.5</version></artifactItem>
                 <artifactItem><groupId>org.junit.platform</groupId><artifactId>junit-platform-console-standalone</artifactId><version>1.14.5</version></artifactItem>
-                <artifactItem><groupId>org.junit.platform</groupId><artifactId>junit-platform-console-standalone</artifactId><version>6.1.3</version></artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}/consoles</outputDirectory>
             </configuration>

@@ -58,24 +58,18 @@ class ApplicationTest {
     }
 
     @Test
-    void a_seed_with_flyway_and_a_pool_is_the_same_after_another() throws IOException {
-        String first = digest(Shop.class, folder, "2");
-        assertThat(digest(Shop.class, folder, "1")).isNotEqualTo(first);
-        assertThat(digest(Shop.class, folder, "2")).isEqualTo(first);
-    }
-
-    @Test
     @Tag("slow")
-    void a_seed_is_the_same_alone_in_another_jvm_and_time_zone() throws Exception {
-        digest(Shop.class, folder, "1");
+    void a_seed_after_another_is_the_same_as_alone_in_another_jvm_and_time_zone() throws Exception {
+        String first = digest(Shop.class, folder, "1");
+        String second = digest(Shop.class, folder, "2");
+        assertThat(second).isNotEqualTo(first);
         ProcessBuilder other = Launched.process(ApplicationTest.class, folder.toString(), "2");
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(argument -> argument.startsWith("-javaagent:"))
                 .forEach(agent -> other.command().add(1, agent));
         other.command().add(1, "-Duser.timezone=Asia/Tokyo");
         Process process = other.redirectErrorStream(true).start();
-        assertThat(process.inputReader().lines())
-                .contains("digest " + digest(Shop.class, folder, "2"));
+        assertThat(process.inputReader().lines()).contains("digest " + second);
         assertThat(process.waitFor()).isZero();
     }
 

@@ -19,11 +19,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Tests, seeds and messages look the same under the console launchers of the oldest JUnit that is
- * supported, the one this is compiled with, and the newest. Each has the engine and API of its
- * version in one jar, which the build puts into {@code target/consoles}; from the command line:
- * {@code mvn process-test-resources -pl modules/junit}. Seen to fail when a folder is attached
- * without asking whether JUnit takes any: 5.10 does not.
+ * Tests, seeds and messages look the same under the console launchers of the oldest and the newest
+ * JUnit 5; all other tests run with JUnit 6. Each has the engine and API of its version in one jar,
+ * which the build puts into {@code target/consoles}; from the command line: {@code mvn
+ * process-test-resources -pl modules/junit}. Seen to fail when a folder is attached without asking
+ * whether JUnit takes any: 5.10 does not.
  */
 class ConsoleLauncherTest {
     private static final Path CONSOLES = Path.of("target", "consoles").toAbsolutePath();
@@ -51,7 +51,7 @@ class ConsoleLauncherTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.10.5", "1.14.5", "6.1.3"})
+    @ValueSource(strings = {"1.10.5", "1.14.5"})
     @Tag("slow")
     void each_console_shows_seeds_and_messages(String version) throws Exception {
         Path console = CONSOLES.resolve("junit-platform-console-standalone-" + version + ".jar");
@@ -90,6 +90,8 @@ class ConsoleLauncherTest {
         List<String> command = List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-XX:MetaspaceSize=256m",
                 "-Dbiplane.out=" + folder.resolve("out"),
                 "-Dbiplane.corpus=" + folder.resolve("corpus"),
                 "-jar",

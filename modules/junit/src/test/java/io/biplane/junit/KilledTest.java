@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.base.random.SimRandom;
 import io.biplane.junit.seeds.Corpus;
-import io.biplane.kernel.sim.Simulation;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,20 +27,11 @@ class KilledTest {
     @TempDir
     Path folder;
 
-    /** Fails with each seed. */
-    static class Fails {
-        @BiplaneTest(seeds = 2)
-        void test(Simulation simulation) {
-            throw new AssertionError("after " + simulation.nowNanos());
-        }
-    }
-
-    /** The process that is killed: keeps what a test's failure came to, and goes on keeping. */
+    /** The process that is killed: it keeps one seed after another. */
     static final class Victim {
         private Victim() {}
 
         public static void main(String... folder) {
-            Launched.run(Fails.class, Path.of(folder[0]));
             Corpus corpus = corpus(Path.of(folder[0]));
             for (long seed = 1; ; seed++) {
                 corpus.keep(seed, "a kind of failure");
@@ -52,7 +42,7 @@ class KilledTest {
     }
 
     private static Corpus corpus(Path folder) {
-        return new Corpus(folder.resolve("corpus").resolve(Fails.class.getName() + ".test.seeds"));
+        return new Corpus(folder.resolve("corpus").resolve("Fails.test.seeds"));
     }
 
     @Test

@@ -40,6 +40,8 @@ final class Launched implements TestExecutionListener {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-XX:MetaspaceSize=256m",
                 "-cp",
                 System.getProperty("java.class.path"),
                 main.getName()));

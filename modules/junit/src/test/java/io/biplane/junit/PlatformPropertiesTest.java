@@ -3,6 +3,7 @@ package io.biplane.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.junit.sim.SimClock;
+import io.biplane.kernel.sim.Simulation;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,8 +21,7 @@ import java.util.List;
 class PlatformPropertiesTest {
     static class Brief {
         @BiplaneTest(seeds = 5)
-        @Nodes(1)
-        void test(SimClock clock) {
+        void test(Simulation simulation, SimClock clock) {
             clock.run("1s");
         }
     }
