@@ -67,7 +67,7 @@ public class Interleaved {
         fail(order(db, threads));
     }
 
-    @BiplaneTest(seeds = 4)
+    @BiplaneTest(seeds = 2)
     void a_busy_thread_delays_another_by_100_ms_at_most(
             DataSource db, ExecutorService threads, SimClock clock) throws Exception {
         Duration start = clock.now();

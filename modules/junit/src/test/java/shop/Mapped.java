@@ -3,6 +3,7 @@ package shop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.junit.BiplaneTest;
+import io.biplane.junit.Nodes;
 import io.biplane.junit.sim.Sql;
 
 import jakarta.persistence.Entity;
@@ -26,6 +27,7 @@ import java.util.concurrent.Future;
 import javax.sql.DataSource;
 
 /** Hibernate on four threads, with ids and timestamps that it generates. */
+@Nodes(1)
 public class Mapped {
     @Entity(name = "Note")
     @Table(name = "notes")

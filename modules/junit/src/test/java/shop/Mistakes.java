@@ -62,6 +62,7 @@ public class Mistakes {
     }
 
     @BiplaneTest(seeds = 1)
+    @Nodes(1)
     void drops_an_asynchronous_task(ExecutorService threads) {
         CompletableFuture.runAsync(() -> assertThat("dropped").isEmpty(), threads);
     }

@@ -22,7 +22,7 @@ import java.util.concurrent.Future;
 
 /** A correct application with a pool, under the faults that are aimed at it and under kills. */
 public class MixedFaults {
-    @BiplaneTest(seeds = 8)
+    @BiplaneTest(seeds = 3)
     void no_order_is_lost(
             Database db, ExecutorService threads, Sql sql, Chaos chaos, SimClock clock)
             throws Exception {

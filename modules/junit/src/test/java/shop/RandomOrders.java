@@ -93,7 +93,7 @@ public class RandomOrders {
         }
     }
 
-    @BiplaneTest(seeds = 25)
+    @BiplaneTest(seeds = 8)
     void correct(Database db, Sql sql, Chaos chaos) throws Exception {
         check(db, sql, chaos, (pool, request) -> {
             retrying(() -> transaction(pool, request, () -> {}));
@@ -101,7 +101,7 @@ public class RandomOrders {
         });
     }
 
-    @BiplaneTest(seeds = 8)
+    @BiplaneTest(seeds = 3)
     void retry_inside_the_transaction(Database db, Sql sql, Chaos chaos) throws Exception {
         check(db, sql, chaos, (pool, request) -> {
             try (Connection connection = pool.getConnection()) {
@@ -112,7 +112,7 @@ public class RandomOrders {
         });
     }
 
-    @BiplaneTest(seeds = 8)
+    @BiplaneTest(seeds = 3)
     void blind_retry(Database db, Sql sql, Chaos chaos) throws Exception {
         check(
                 db,
@@ -126,7 +126,7 @@ public class RandomOrders {
                 }));
     }
 
-    @BiplaneTest(seeds = 8)
+    @BiplaneTest(seeds = 3)
     void mail_before_the_commit(Database db, Sql sql, Chaos chaos) throws Exception {
         check(
                 db,

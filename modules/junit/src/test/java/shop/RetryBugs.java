@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.biplane.junit.BiplaneTest;
+import io.biplane.junit.Nodes;
 import io.biplane.junit.sim.Chaos;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
@@ -35,6 +36,7 @@ public class RetryBugs {
     }
 
     @BiplaneTest(seeds = 1)
+    @Nodes(1)
     void retries_an_ambiguous_commit(DataSource db, Sql sql, Chaos chaos) {
         sql.execute("CREATE TABLE t (k INT8 PRIMARY KEY)");
         chaos.failCommit(3);
@@ -62,6 +64,7 @@ public class RetryBugs {
     }
 
     @BiplaneTest(seeds = 1)
+    @Nodes(1)
     void hides_its_errors(DataSource db, Chaos chaos, SimClock clock) throws SQLException {
         try (Connection connection = db.getConnection();
                 Statement statement = connection.createStatement()) {
@@ -96,6 +99,7 @@ public class RetryBugs {
     }
 
     @BiplaneTest(seeds = 1)
+    @Nodes(1)
     void has_no_application(Chaos chaos) {
         chaos.failCommit();
     }

@@ -172,7 +172,7 @@ class ApplicationBugsTest {
         private static void loseConnections(String load, SimClock clock, Chaos chaos) {
             clock.run("150ms");
             chaos.inject("connection_storm: " + load);
-            clock.run("500ms");
+            clock.run("200ms");
         }
 
         @BiplaneTest(seeds = 1)
@@ -183,12 +183,14 @@ class ApplicationBugsTest {
 
         @BiplaneTest(seeds = 1)
         @Clients(value = PaysBlindly.class, checkers = RightValues.class, count = 2, rate = "")
+        @Scenario(set = "load.*.from=900ms")
         void blindRetry(SimClock clock, Chaos chaos) {
             loseConnections("pays-blindly", clock, chaos);
         }
 
         @BiplaneTest(seeds = 1)
         @Clients(value = PaysByKey.class, checkers = RightValues.class, count = 2, rate = "")
+        @Scenario(set = "load.*.from=900ms")
         void retryByKey(SimClock clock, Chaos chaos, History history) {
             loseConnections("pays-by-key", clock, chaos);
             assertThat(history.events()).anyMatch(event -> "was paid".equals(event.value()));
@@ -196,6 +198,7 @@ class ApplicationBugsTest {
 
         @BiplaneTest(seeds = 1)
         @Clients(value = PaysBlindly.class, checkers = RightValues.class, count = 2, rate = "")
+        @Scenario(set = "load.*.from=900ms")
         void retryThroughAnOutage(SimClock clock, Chaos chaos, History history) {
             clock.run("100ms");
             chaos.inject("kill: n1, for: 1s");

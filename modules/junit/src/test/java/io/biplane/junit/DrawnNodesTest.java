@@ -7,6 +7,7 @@ import io.biplane.junit.sim.SimClock;
 import io.biplane.testbed.cluster.NodeStatus;
 
 /** As many seeds as there are nodes reach each of them. */
+@LightLoad
 class DrawnNodesTest {
     @BiplaneTest(seeds = 3)
     void each_node_has_its_turn(Chaos chaos, Cluster cluster, SimClock clock) {

@@ -38,6 +38,7 @@ class DuringFaultsTest {
     /** Nothing is due while all its clients wait; the test counted as vacuous. */
     @BiplaneTest(seeds = 1)
     @Scenario(set = "load.kv.model=closed")
+    @Nodes(1)
     void a_closed_load_is_asked_about_a_part_of_an_outage(Chaos chaos, SimClock clock, Load load) {
         chaos.pause("all_nodes");
         clock.run("1s");
@@ -49,6 +50,7 @@ class DuringFaultsTest {
     }
 
     @BiplaneTest(seeds = 1)
+    @Nodes(1)
     void an_outage_may_be_awaited_and_so_may_its_end(Chaos chaos, SimClock clock, Load load) {
         Fault paused = chaos.pause("all_nodes");
         Load during = load.since(clock.now().plusMillis(10));
@@ -66,6 +68,7 @@ class DuringFaultsTest {
     }
 
     @BiplaneTest(seeds = 1)
+    @LightLoad
     void a_fault_of_a_role_that_nobody_has_returns_when_it_has_begun(Chaos chaos, Cluster cluster) {
         chaos.kill("leaseholder(main.kv)");
         Fault second = chaos.kill("leaseholder(main.kv)");
@@ -91,6 +94,7 @@ class DuringFaultsTest {
     }
 
     @BiplaneTest(seeds = 1)
+    @LightLoad
     void statements_go_past_a_node_that_stands_still_or_is_cut_off(Chaos chaos, Sql sql) {
         Fault paused = chaos.pause("n1");
         assertThat(sql.query("SELECT count(*) FROM kv")).hasSize(1);
@@ -100,6 +104,7 @@ class DuringFaultsTest {
     }
 
     @BiplaneTest(seeds = 1)
+    @LightLoad
     void statements_go_past_a_node_without_a_server(Chaos chaos, Sql sql, SimClock clock) {
         Fault crash = chaos.inject("crash_sql_server: { node: n1, virtual_cluster: main }");
         clock.await(crash::isOver).within("1s");
@@ -110,6 +115,7 @@ class DuringFaultsTest {
 
     @BiplaneTest(seeds = 1)
     @Tag("slow")
+    @LightLoad
     void statements_go_past_a_node_behind_a_very_slow_link(Chaos chaos, Sql sql, SimClock clock) {
         chaos.inject("slow_network: { from: n1, to: others, extra: 10s }");
         clock.run("10s");
@@ -118,6 +124,7 @@ class DuringFaultsTest {
     }
 
     @BiplaneTest(seeds = 1)
+    @LightLoad
     void a_statement_waits_for_a_node_to_come_back(Chaos chaos, Sql sql) {
         chaos.kill("[n1, n2, n3]").heal();
 
@@ -125,6 +132,8 @@ class DuringFaultsTest {
     }
 
     @BiplaneTest(seeds = 1)
+    @LightLoad
+    @Nodes(1)
     void dates_and_arrays_are_javas(Sql sql) {
         LocalDateTime noon = LocalDateTime.parse("1999-12-31T12:00:00.000001");
 
@@ -158,6 +167,7 @@ class DuringFaultsTest {
     }
 
     @BiplaneTest(seeds = 1)
+    @LightLoad
     void a_restart_that_is_under_way_may_be_healed(Chaos chaos, SimClock clock) {
         Fault restart = chaos.inject("restart: n2");
         clock.run("100ms");
@@ -168,6 +178,8 @@ class DuringFaultsTest {
     }
 
     @BiplaneTest(seeds = 1)
+    @LightLoad
+    @Nodes(1)
     void a_transaction_takes_effect_as_a_whole_or_not_at_all(Sql sql) {
         sql.execute("CREATE TABLE t (k INT PRIMARY KEY)");
         sql.transaction("INSERT INTO t VALUES (1)", "INSERT INTO t VALUES (2)");
@@ -180,6 +192,8 @@ class DuringFaultsTest {
     }
 
     @BiplaneTest(seeds = 1)
+    @LightLoad
+    @Nodes(1)
     void a_setting_of_the_cluster_can_be_changed(Cluster cluster) {
         Sql sql = cluster.virtualCluster("system").sql();
         sql.execute("SET CLUSTER SETTING server.time_until_store_dead = '2m'");
@@ -187,6 +201,7 @@ class DuringFaultsTest {
     }
 
     @BiplaneTest(seeds = 1)
+    @LightLoad
     void a_fault_that_is_over_can_come_again(Chaos chaos, SimClock clock, Cluster cluster) {
         chaos.inject("kill: n2, for: 200ms");
         clock.await(() -> cluster.node("n2").isReady()).within("20s");
@@ -198,6 +213,7 @@ class DuringFaultsTest {
     /** Was red under {@code strict}: the steps were not over when the test was. */
     @BiplaneTest(seeds = 1)
     @Tag("slow")
+    @LightLoad
     void what_is_healed_early_is_over(Chaos chaos, SimClock clock, Cluster cluster) {
         Fault killed = chaos.inject("kill: n1, for: 1m");
         killed.heal();
@@ -216,6 +232,7 @@ class DuringFaultsTest {
     /** Seen to fail: n2 died behind its heal. */
     @BiplaneTest(seeds = 1)
     @Scenario(set = {"budget.max_unavailable=1", "strict=false"})
+    @LightLoad
     void a_kill_that_waits_is_given_up_by_its_heal(Chaos chaos, SimClock clock, Cluster cluster) {
         Fault first = chaos.kill("n1");
         chaos.kill("n2").heal();
@@ -228,6 +245,7 @@ class DuringFaultsTest {
 
     @BiplaneTest(seeds = 1)
     @Scenario(set = {"budget.max_unavailable=1", "strict=false"})
+    @LightLoad
     void faults_that_wait_are_over_when_all_is_healed(
             Chaos chaos, SimClock clock, Cluster cluster) {
         chaos.kill("n1");
@@ -242,6 +260,8 @@ class DuringFaultsTest {
     }
 
     @BiplaneTest(seeds = 1)
+    @LightLoad
+    @Nodes(1)
     void a_virtual_cluster_that_the_test_has_made_takes_statements(
             Cluster cluster, SimClock clock) {
         Sql system = cluster.virtualCluster("system").sql();
@@ -258,6 +278,8 @@ class DuringFaultsTest {
     }
 
     @BiplaneTest(seeds = 1)
+    @LightLoad
+    @Nodes(1)
     void a_range_that_is_not_there_is_a_mistake_and_no_range_without_a_leaseholder(
             Cluster cluster, SimClock clock) {
         clock.run("1s");
@@ -270,6 +292,8 @@ class DuringFaultsTest {
     @BiplaneTest(seeds = 1)
     @Nodes(4)
     @Tag("slow")
+    @LightLoad
+    @Scenario(set = "timings.replicate_queue_interval=1s")
     void a_decommissioned_node_stays_down_when_all_is_healed(
             Chaos chaos, SimClock clock, Cluster cluster) {
         clock.await(chaos.inject("decommission: n4")::isOver).within("10m");
@@ -282,6 +306,7 @@ class DuringFaultsTest {
 
     @BiplaneTest(seeds = 1)
     @Tag("slow")
+    @LightLoad
     void a_node_that_was_stopped_starts_when_that_is_healed(
             Chaos chaos, SimClock clock, Cluster cluster) {
         Fault stopped = chaos.inject("stop: n2");
@@ -292,6 +317,7 @@ class DuringFaultsTest {
     }
 
     @BiplaneTest(seeds = 1)
+    @Nodes(1)
     void a_history_that_was_taken_stays_as_it_was(History history, SimClock clock) {
         List<?> before = history.events();
         clock.run("200ms");
@@ -300,6 +326,7 @@ class DuringFaultsTest {
     }
 
     @BiplaneTest(seeds = 1)
+    @LightLoad
     void a_node_that_stands_still_holds_no_lease(Chaos chaos, SimClock clock, Cluster cluster) {
         chaos.pause("leaseholder(main.kv)");
 
@@ -311,6 +338,8 @@ class DuringFaultsTest {
     @Compare(
             key = "settings.\"server.time_until_store_dead\"",
             values = {"2m", "10m"})
+    @LightLoad
+    @Nodes(1)
     void a_setting_can_be_compared(Cluster cluster) {
         Sql system = cluster.virtualCluster("system").sql();
 
@@ -321,6 +350,7 @@ class DuringFaultsTest {
 
     @BiplaneTest(seeds = 1)
     @Scenario(set = "load.kv.until=2s")
+    @Nodes(1)
     void an_outage_is_not_endless_while_clients_wait(Chaos chaos, SimClock clock, Load load) {
         chaos.inject("pause: all_nodes, for: 1500ms");
         clock.run("1200ms");

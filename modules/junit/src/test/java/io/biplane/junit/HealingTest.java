@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import java.time.Duration;
 
 /** A fault's handle ends that fault and no other; a test gets along with the steps of its file. */
+@LightLoad
 class HealingTest {
     private static final String FILE = "now-and-then.yaml";
 

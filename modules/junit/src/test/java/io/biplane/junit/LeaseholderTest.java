@@ -23,6 +23,7 @@ class LeaseholderTest {
 
     /** The second kill met a process that was still starting, and had no lease. */
     @BiplaneTest(seeds = 1)
+    @LightLoad
     void a_node_that_starts_again_is_no_leaseholder(Cluster cluster, Chaos chaos, SimClock clock) {
         assertThat(cluster.count("fault.host.boot")).isZero();
         chaos.kill("leaseholder(main.kv)").heal();

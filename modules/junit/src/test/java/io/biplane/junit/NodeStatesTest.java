@@ -10,6 +10,7 @@ import io.biplane.testbed.cluster.NodeStatus;
 import org.junit.jupiter.api.Tag;
 
 /** The table of nodes goes by their liveness records, and not by what they tell of each other. */
+@LightLoad
 class NodeStatesTest {
     @BiplaneTest(seeds = 2)
     @Tag("slow")

@@ -222,6 +222,7 @@ class NothingIsIgnoredTest {
         }
     }
 
+    @Nodes(1)
     static class AnotherBugInTheSameRun {
         @BiplaneTest(seeds = 1)
         @ExpectedToFail(value = "money is lost", saying = "cents")
@@ -476,6 +477,8 @@ class NothingIsIgnoredTest {
     }
 
     @RealTimeAllowed("it stands for smaller runs that take long")
+    @LightLoad
+    @Nodes(1)
     static class SlowToShrink {
         private static final AtomicInteger RUNS = new AtomicInteger();
 

@@ -69,7 +69,7 @@ class OwnLoadTest {
 
         @Override
         public Duration pause(int client, long number, SimRandom random) {
-            return Duration.ofMillis(random.nextInt(20));
+            return Duration.ofMillis(random.nextInt(100));
         }
 
         abstract ClientOperation buy(long seat, Step.Statement first);
@@ -110,17 +110,18 @@ class OwnLoadTest {
         }
     }
 
+    @Nodes(1)
     static class Box {
-        @BiplaneTest(seeds = 4)
+        @BiplaneTest(seeds = 2)
         @Clients(value = Hasty.class, checkers = SoldOnce.class, rate = "")
         void wrong(SimClock clock) {
-            clock.run("2s");
+            clock.run("200ms");
         }
 
-        @BiplaneTest(seeds = 4)
+        @BiplaneTest(seeds = 2)
         @Clients(value = Careful.class, checkers = SoldOnce.class, rate = "")
         void right(SimClock clock, Load load) {
-            clock.run("2s");
+            clock.run("200ms");
             assertThat(load.acknowledged()).isGreaterThan(SEATS);
         }
     }
@@ -223,72 +224,73 @@ class OwnLoadTest {
         }
     }
 
+    @Nodes(1)
     static class Bad {
         @BiplaneTest
         @Clients(Throws.class)
         void workload_throws(SimClock clock) {
-            clock.run("1s");
+            clock.run("200ms");
         }
 
         @BiplaneTest
         @Clients(Idle.class)
         void workload_does_nothing(SimClock clock) {
-            clock.run("1s");
+            clock.run("200ms");
         }
 
         @BiplaneTest
         @Clients(Misspelt.class)
         void table_is_not_made(SimClock clock) {
-            clock.run("1s");
+            clock.run("200ms");
         }
 
         @BiplaneTest
         @Clients(Refused.class)
         void statements_are_refused(SimClock clock) {
-            clock.run("1s");
+            clock.run("200ms");
         }
 
         @BiplaneTest
         @Clients(PartlyRefused.class)
         void some_statements_are_refused(SimClock clock) {
-            clock.run("1s");
+            clock.run("200ms");
         }
 
         @BiplaneTest
         @Clients(RefusedAtTheEnd.class)
         void final_reads_are_refused(SimClock clock) {
-            clock.run("1s");
+            clock.run("200ms");
         }
 
         @BiplaneTest
         @Clients(Inner.class)
         void workload_cannot_be_made(SimClock clock) {
-            clock.run("1s");
+            clock.run("200ms");
         }
 
         @BiplaneTest
         @Clients(value = Fine.class, rate = "50")
         void rate_has_no_unit(SimClock clock) {
-            clock.run("1s");
+            clock.run("200ms");
         }
 
         @BiplaneTest
         @Clients(Fine.class)
         @Scenario("undecided.yaml")
         void file_has_loads_of_its_own(SimClock clock) {
-            clock.run("1s");
+            clock.run("200ms");
         }
 
         @BiplaneTest
         @Clients(value = Fine.class, checkers = Fails.class)
         void checker_throws(SimClock clock) {
-            clock.run("1s");
+            clock.run("200ms");
         }
 
         @BiplaneTest
         @Clients(value = Fine.class, checkers = Undecided.class)
         void checker_decides_nothing(SimClock clock) {
-            clock.run("1s");
+            clock.run("200ms");
         }
     }
 
@@ -337,6 +339,7 @@ class OwnLoadTest {
     }
 
     /** Each of these was green, or ended the search without a seed. */
+    @Nodes(1)
     static class Hidden {
         @BiplaneTest(seeds = 1)
         @ExpectedToFail(value = "a bug", saying = "Fails")

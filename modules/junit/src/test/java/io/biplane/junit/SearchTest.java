@@ -24,6 +24,7 @@ class SearchTest {
     Path folder;
 
     /** Which node dies differs from seed to seed. */
+    @LightLoad
     static class Dies {
         @BiplaneTest(seeds = 4)
         void second_node_lives(Cluster cluster, Chaos chaos, SimClock clock) {
@@ -35,7 +36,7 @@ class SearchTest {
 
     @Test
     void a_kind_of_failure_is_shown_once_and_kept() throws IOException {
-        Launched first = Launched.run(Dies.class, folder);
+        Launched first = Launched.run(Dies.class, folder, "biplane.shrink", "5");
 
         assertThat(first.lines()).hasSize(2);
         assertThat(first.lines().get(0)).isEqualTo("successful seeds 1 to 4");
@@ -57,7 +58,7 @@ class SearchTest {
                         .hasSameTextualContentAs(Path.of(report)));
 
         String seed = first.lines().get(1).split("[ :]+")[2];
-        assertThat(Launched.run(Dies.class, folder).lines())
+        assertThat(Launched.run(Dies.class, folder, "biplane.shrink", "5").lines())
                 .containsExactly(
                         "successful seeds 1 to 4", "failed seed " + seed + ": failed before");
         assertThat(Files.list(folder.resolve("corpus"))).hasSize(1);
@@ -67,6 +68,7 @@ class SearchTest {
     }
 
     /** Each seed has an instance, and methods around the test of its own. */
+    @LightLoad
     static class Around {
         static final List<String> CALLS = new ArrayList<>();
         private final SimClock kept;
@@ -111,6 +113,8 @@ class SearchTest {
     }
 
     /** Never holds what it says that it holds sometimes. */
+    @LightLoad
+    @Nodes(1)
     static class Vacuous {
         @BiplaneTest(seeds = 2)
         void test(Cluster cluster, SimClock clock) {
@@ -120,6 +124,8 @@ class SearchTest {
     }
 
     /** Stops after its first seed. */
+    @LightLoad
+    @Nodes(1)
     static class Hurried {
         @BiplaneTest(seeds = 50, budget = "1ms")
         void test(SimClock clock) {
@@ -159,6 +165,8 @@ class SearchTest {
     }
 
     /** Each release is run. */
+    @LightLoad
+    @Nodes(1)
     static class Compared {
         @BiplaneTest(seeds = 1)
         @Compare(

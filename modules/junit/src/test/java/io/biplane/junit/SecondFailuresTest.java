@@ -31,16 +31,17 @@ class SecondFailuresTest {
         @BiplaneTest(seeds = 1)
         @Compare(
                 key = "clusters.*.nodes",
-                values = {"3", "4"})
+                values = {"1", "2"})
         void runs(Sql sql, Cluster cluster, SimClock clock) {
             clock.run("10ms");
-            if (cluster.nodes().size() == 4) {
+            if (cluster.nodes().size() == 2) {
                 fail("own");
             }
             sql.execute("DELETE FROM kv WHERE true");
         }
     }
 
+    @Nodes(1)
     static class BehindACheck {
         @BiplaneTest(seeds = 1)
         @ExpectedToFail("writes are lost")
@@ -87,14 +88,15 @@ class SecondFailuresTest {
         }
     }
 
+    @LightLoad
     static class InALaterVariant {
         @BiplaneTest(seeds = 1)
         @ExpectedToFail(value = "bug", saying = "known")
         @Compare(
                 key = "clusters.*.nodes",
-                values = {"3", "4"})
+                values = {"1", "2"})
         void runs(Cluster cluster) {
-            fail(cluster.nodes().size() == 3 ? "known" : "other");
+            fail(cluster.nodes().size() == 1 ? "known" : "other");
         }
     }
 
@@ -143,7 +145,7 @@ class SecondFailuresTest {
                 Arguments.of(Caught.class, "it does not say 'known' for every failure"),
                 Arguments.of(AllAtOnce.class, "it does not say 'known' for every failure"),
                 Arguments.of(Afterwards.class, "and then: IllegalStateException"),
-                Arguments.of(InALaterVariant.class, "nodes=4: other"),
+                Arguments.of(InALaterVariant.class, "nodes=2: other"),
                 Arguments.of(Pinned.class, "seeds it rained"),
                 Arguments.of(
                         PinnedAndMended.class,

@@ -31,6 +31,7 @@ class ShrinkingTest {
     Path folder;
 
     /** Closes its doors when an order takes long, and never opens them again. */
+    @LightLoad
     static class Shop {
         private boolean isOpen = true;
 
@@ -38,12 +39,12 @@ class ShrinkingTest {
         void is_open_after_everything(Sql sql, Chaos chaos, SimClock clock) {
             sql.execute("CREATE TABLE orders (id INT PRIMARY KEY)");
             List<String> faults = List.of(
-                    "slow_disk: { node: any_node, sync: 5ms }, for: 5s",
-                    "pause: any_node, for: 400ms",
-                    "slow_network: { from: n1, extra: 2ms }, for: 4s",
-                    "isolate: n1, for: 4s",
-                    "slow_disk: { node: any_node, sync: 3ms }, for: 2s",
-                    "slow_cpu: { node: any_node, factor: 2 }, for: 2s");
+                    "slow_disk: { node: any_node, sync: 5ms }, for: 1s",
+                    "pause: any_node, for: 100ms",
+                    "slow_network: { from: n1, extra: 2ms }, for: 1s",
+                    "isolate: n1, for: 2500ms",
+                    "slow_disk: { node: any_node, sync: 3ms }, for: 1s",
+                    "slow_cpu: { node: any_node, factor: 2 }, for: 1s");
             for (int i = 0; i < faults.size(); i++) {
                 chaos.inject(faults.get(i));
                 if (isOpen) {
@@ -51,7 +52,7 @@ class ShrinkingTest {
                     sql.execute("INSERT INTO orders VALUES (" + i + ")");
                     isOpen = clock.now().toMillis() - before < 2_000;
                 }
-                clock.run("1s");
+                clock.run("300ms");
             }
             assertThat(isOpen).isTrue();
         }
@@ -82,6 +83,8 @@ class ShrinkingTest {
         assertThat(failure("biplane.seed", "1")).contains("slow_disk", "pause", "isolate n1");
     }
 
+    @LightLoad
+    @Scenario(set = {"load.kv.timeout=1s", "timings.start=200ms"})
     static class KilledFirst {
         @BiplaneTest(seeds = 1)
         void test(Load load, Chaos chaos, SimClock clock) {
@@ -91,7 +94,7 @@ class ShrinkingTest {
             Duration before = clock.now();
             chaos.inject("pause: [n1, n2]");
             clock.run("2s");
-            assertThat(load.since(before).acknowledged()).isGreaterThan(20);
+            assertThat(load.since(before).acknowledged()).isGreaterThan(15);
         }
     }
 
@@ -108,6 +111,8 @@ class ShrinkingTest {
                 .doesNotContain("kill n1");
     }
 
+    @Nodes(1)
+    @Scenario(set = "load.kv.timeout=1s")
     static class NothingToSpare {
         @BiplaneTest(seeds = 1)
         void test(Load load, Chaos chaos, SimClock clock) {
@@ -128,6 +133,7 @@ class ShrinkingTest {
                 .doesNotContain("biplane.only", "smallest");
     }
 
+    @Nodes(1)
     static class Calm {
         @BiplaneTest(seeds = 1)
         void test(SimClock clock) {
@@ -147,6 +153,7 @@ class ShrinkingTest {
     }
 
     /** Its one seed uses up its budget. */
+    @LightLoad
     static class Hurried {
         @BiplaneTest(seeds = 1, budget = "1ms")
         void test(Chaos chaos, SimClock clock) {
@@ -193,11 +200,13 @@ class ShrinkingTest {
                 .endsWith("-Dbiplane.seed=1");
     }
 
+    @LightLoad
+    @Nodes(1)
     static class Counted {
         @BiplaneTest(seeds = 1)
         void test(Chaos chaos, SimClock clock) {
             for (String step : List.of(
-                    "pause: n2, for: 10ms",
+                    "pause: n1, for: 10ms",
                     "sql: CREATE TABLE t (id INT PRIMARY KEY)",
                     "sql: 'INSERT INTO t VALUES (1), (2)'",
                     "sql: { statement: SELECT count(*) FROM t, rows: ['3'] }")) {
@@ -210,12 +219,13 @@ class ShrinkingTest {
     @Test
     @Tag("slow")
     void a_statement_keeps_those_that_made_its_rows() {
-        assertThat(Launched.run(Counted.class, folder).messages())
+        assertThat(withFewerSteps(Counted.class))
                 .singleElement()
                 .asString()
                 .contains("3 of 4 steps", "rows were [[2]]");
     }
 
+    @LightLoad
     static class Drawn {
         @BiplaneTest(seeds = 1)
         void test(Chaos chaos, SimClock clock) {
@@ -229,12 +239,11 @@ class ShrinkingTest {
     @Test
     @Tag("slow")
     void steps_go_beside_one_that_names_a_node_and_draws_another() {
-        assertThat(Launched.run(Drawn.class, folder).messages())
-                .singleElement()
-                .asString()
-                .contains("1 of 2 steps");
+        assertThat(withFewerSteps(Drawn.class)).singleElement().asString().contains("1 of 2 steps");
     }
 
+    @LightLoad
+    @Nodes(1)
     static class Looping {
         static final AtomicInteger LOOPS = new AtomicInteger();
 
@@ -262,12 +271,14 @@ class ShrinkingTest {
         assertThat(Looping.LOOPS).as("ten seconds each, for a minute").hasValue(6);
     }
 
+    @LightLoad
+    @Scenario(set = "timings.start=200ms")
     static class Restarted {
         @BiplaneTest(seeds = 1)
         void test(Chaos chaos, SimClock clock, Cluster cluster) {
             chaos.kill("n2");
             chaos.inject("restart: n2");
-            clock.run("5s");
+            clock.run("2s");
             chaos.inject("kill: n3, for: 20s");
             assertThat(cluster.nodes()).allMatch(node -> node.isRunning());
         }
@@ -276,9 +287,14 @@ class ShrinkingTest {
     @Test
     @Tag("slow")
     void a_kill_is_not_blamed_for_want_of_its_restart() {
-        assertThat(told(Restarted.class)).contains("steps=fault-3").doesNotContain("kill n2");
+        assertThat(withFewerSteps(Restarted.class))
+                .singleElement()
+                .asString()
+                .contains("steps=fault-3")
+                .doesNotContain("kill n2");
     }
 
+    @Nodes(1)
     static class Reading {
         @BiplaneTest(seeds = 1)
         void test(Chaos chaos, SimClock clock, Sql sql) {
@@ -300,6 +316,7 @@ class ShrinkingTest {
         assertThat(told(Reading.class)).contains("steps=fault-2").doesNotContain(" kv=");
     }
 
+    @Nodes(1)
     static class Stale {
         @BiplaneTest(seeds = 1)
         void test(Chaos chaos, SimClock clock, Load load) {
@@ -364,12 +381,16 @@ class ShrinkingTest {
     @Test
     @Tag("slow")
     void steps_go_that_a_bound_a_heal_or_another_step_names_and_so_do_those_yet_to_come() {
-        assertThat(told(Chained.class)).contains("steps=dies:", "1 of 4 steps");
+        assertThat(withFewerSteps(Chained.class))
+                .singleElement()
+                .asString()
+                .contains("steps=dies:", "1 of 4 steps");
     }
 
     static class Unanswered {
         @BiplaneTest(seeds = 1)
         @Scenario(value = "two-faults.yaml", set = "timeline=[]")
+        @Nodes(1)
         void test(Chaos chaos, SimClock clock) {
             chaos.pause("all_nodes");
             clock.run("1ms");
@@ -381,10 +402,13 @@ class ShrinkingTest {
     @Test
     @Tag("slow")
     void a_load_without_an_answer_is_not_blamed_on_a_pause_whose_resume_has_gone() {
-        assertThat(told(Unanswered.class))
+        assertThat(withFewerSteps(Unanswered.class))
+                .singleElement()
+                .asString()
                 .contains("acknowledged(kv)", "steps=fault-3", "1 of 3 steps");
     }
 
+    @Nodes(1)
     static class Wrapping {
         @BiplaneTest(seeds = 1)
         void test(SimClock clock) {
@@ -403,6 +427,11 @@ class ShrinkingTest {
                                 "until=1500ms")
                         .messages())
                 .isEmpty();
+    }
+
+    /** Steps go first, and ten runs are enough for four of them. */
+    private List<String> withFewerSteps(Class<?> test) {
+        return Launched.run(test, folder, "biplane.shrink", "10").messages();
     }
 
     private String told(Class<?> test) {

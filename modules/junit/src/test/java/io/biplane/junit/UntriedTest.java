@@ -166,6 +166,8 @@ class UntriedTest {
 
     static class Timeless {
         @BiplaneTest(seeds = 1)
+        @LightLoad
+        @Nodes(1)
         void with_a_cluster(Chaos chaos) {
             chaos.kill("n1");
         }
@@ -188,6 +190,8 @@ class UntriedTest {
 
     static class SoonerOrAtOnce {
         @BiplaneTest(seeds = 4)
+        @LightLoad
+        @Nodes(1)
         void with_a_cluster(SimClock clock, SimRandom random) {
             Duration due = clock.now().plusMillis(random.nextLong(2));
             Expect.sometimes(due.equals(clock.now()), "it was there at once");

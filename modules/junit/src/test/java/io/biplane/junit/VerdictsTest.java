@@ -95,12 +95,14 @@ class VerdictsTest {
         }
 
         @BiplaneTest(seeds = 1)
+        @Nodes(1)
         void skipped_behind_a_loss(Sql sql, SimClock clock) {
             loseWrites(sql, clock);
             assumeTrue(false);
         }
 
         @BiplaneTest(seeds = 1)
+        @Nodes(1)
         void failed_behind_a_loss(Sql sql, SimClock clock) {
             loseWrites(sql, clock);
             fail("slow");
@@ -110,6 +112,7 @@ class VerdictsTest {
         @Compare(
                 key = "clusters.*.nodes",
                 values = {"1", "3"})
+        @LightLoad
         void first_variant_skipped(Cluster cluster) {
             assumeTrue(cluster.nodes().size() == 3);
             fail("with three");
@@ -134,6 +137,7 @@ class VerdictsTest {
                     "timeline=[{ at: 1s, pause: all_nodes }]",
                     "expect={ overall: { kv.errors: 0 } }"
                 })
+        @Nodes(1)
         void with_errors() {}
 
         @BiplaneTest(seeds = 4)
@@ -142,10 +146,12 @@ class VerdictsTest {
 
         @BiplaneTest(seeds = 1)
         @Scenario(value = FILE, set = "expect={ overall: { kv.span.p99: < 1us } }")
+        @Nodes(1)
         void nothing_to_judge() {}
 
         @BiplaneTest(seeds = 1)
         @Scenario(FILE)
+        @Nodes(1)
         void behind_the_horizon(Chaos chaos, SimClock clock) {
             clock.run("3s");
             chaos.kill("n1");
@@ -198,6 +204,7 @@ class VerdictsTest {
 
         @BiplaneTest(seeds = 1)
         @Scenario(FILE)
+        @Nodes(1)
         void upgrade_behind_the_horizon(Chaos chaos, SimClock clock) {
             clock.run("3s");
             chaos.inject("upgrade_binary: { node: n1, version: \"25.4\" }");
@@ -210,10 +217,12 @@ class VerdictsTest {
                     "expect={}",
                     "timeline=[{ at: 1s, pause: all_nodes }, { at: 2s, id: ask, sql: { statement: SELECT 1, rows: [2] } }, { at: 2500ms, kill: all_nodes }]"
                 })
+        @Nodes(1)
         void never_answered() {}
 
         @BiplaneTest(seeds = 1)
         @Scenario(set = {"clusters.*.spare_nodes=1", "strict=false"})
+        @LightLoad
         void fault_of_nobody(Chaos chaos, SimClock clock) {
             chaos.kill("n4");
             clock.run("100ms");
@@ -221,6 +230,7 @@ class VerdictsTest {
 
         @BiplaneTest(seeds = 1)
         @Scenario(set = {"clusters.*.spare_nodes=1", "strict=false"})
+        @LightLoad
         void one_fault_of_nobody(Chaos chaos, SimClock clock) {
             chaos.kill("n4");
             chaos.pause("n3");
@@ -231,6 +241,7 @@ class VerdictsTest {
         @Scenario(
                 value = FILE,
                 set = {"expect={}", "timeline=[{ at: 1s, id: slow, sql: SELECT pg_sleep(600) }]"})
+        @Nodes(1)
         void unfinished_step() {}
 
         @BiplaneTest(seeds = 1)
@@ -241,12 +252,14 @@ class VerdictsTest {
         }
 
         @BiplaneTest(seeds = 1)
+        @LightLoad
         void stop_under_way(Chaos chaos, SimClock clock) {
             chaos.inject("stop: n2");
             clock.run("20ms");
         }
 
         @BiplaneTest(seeds = 1)
+        @Nodes(1)
         void times_of_nothing(Load load, SimClock clock) {
             clock.run("100ms");
             assertThat(load.since(Duration.ofMinutes(1)).p99()).isLessThan(Duration.ofSeconds(1));
@@ -254,6 +267,7 @@ class VerdictsTest {
 
         @BiplaneTest(seeds = 1)
         @Scenario(set = "expect.always=[raft_safety]")
+        @Nodes(1)
         void times_of_refusals(Load load, Sql sql, SimClock clock) {
             sql.execute("DROP TABLE kv");
             Load after = load.since(clock.now());
@@ -281,6 +295,7 @@ class VerdictsTest {
         @Scenario(
                 value = FILE,
                 set = {"timeline=[]", "load.kv.timeout=500ms"})
+        @Nodes(1)
         void given_up(Load load, Chaos chaos, SimClock clock) {
             clock.run("300ms");
             chaos.pause("all_nodes");
@@ -292,6 +307,7 @@ class VerdictsTest {
         @Scenario(
                 value = FILE,
                 set = {"timeline=[]", "load.kv.until=2s", "load.kv.timeout=500ms"})
+        @Nodes(1)
         void outage_outlasts_the_load(Load load, Chaos chaos, SimClock clock) {
             clock.run("300ms");
             chaos.kill("all_nodes");
@@ -300,6 +316,7 @@ class VerdictsTest {
         }
 
         @BiplaneTest(seeds = 1)
+        @Nodes(1)
         void awaits_a_latency(Load load, Chaos chaos, SimClock clock) {
             Load after = load.since(clock.now());
             clock.run("100ms");
@@ -309,6 +326,7 @@ class VerdictsTest {
         }
 
         @BiplaneTest(seeds = 1)
+        @Nodes(1)
         void awaits_service(Load load, Chaos chaos, SimClock clock) {
             chaos.kill("all_nodes");
             Load after = load.since(clock.now().plusMillis(10));
@@ -320,6 +338,7 @@ class VerdictsTest {
         @Scenario(
                 value = FILE,
                 set = {"expect={}", "horizon=2s", "timeline=[]", "budget={ quiet: [[0s, 1s]] }"})
+        @Nodes(1)
         void asks_while_its_fault_waits(Chaos chaos, Load load, SimClock clock) {
             clock.run("100ms");
             chaos.inject("pause: all_nodes, for: 500ms");
@@ -336,6 +355,7 @@ class VerdictsTest {
                     "timeline=[{ at: 800ms, mark: here }]",
                     "from={ mark: here, seed: 7 }"
                 })
+        @Nodes(1)
         void asks_before_the_mark(Load load, SimClock clock) {
             clock.run("500ms");
             assertThat(load.errors()).isZero();
@@ -345,6 +365,7 @@ class VerdictsTest {
         @Scenario(
                 value = FILE,
                 set = {"expect={}", "horizon=1s", "timeline=[{ at: 800ms, pause: all_nodes }]"})
+        @Nodes(1)
         void asks_before_the_story(Load load, SimClock clock) {
             clock.run("500ms");
             assertThat(load.errors()).isZero();
@@ -360,6 +381,7 @@ class VerdictsTest {
                     "load.kv.until=400ms",
                     "load.more={ workload: bank, clients: 1, rate: 5/s }"
                 })
+        @Nodes(1)
         void asks_who_has_stopped(Cluster cluster, Chaos chaos, SimClock clock) {
             Load load = cluster.load("kv");
             clock.run("600ms");
@@ -372,6 +394,7 @@ class VerdictsTest {
         @Scenario(
                 value = FILE,
                 set = {"expect={}", "horizon=1s", "timeline=[{ at: 300ms, pause: n1, for: 50ms }]"})
+        @Nodes(1)
         void counts_behind_the_story(Load load, SimClock clock) {
             clock.run("200ms");
             assertThat(load.errors()).isZero();
@@ -388,6 +411,8 @@ class VerdictsTest {
         }
 
         @BiplaneTest(seeds = 1)
+        @LightLoad
+        @Nodes(1)
         void lost_for_refused(Chaos chaos, Sql sql) {
             sql.execute("CREATE TABLE t (k INT PRIMARY KEY)");
             chaos.stallDisk("all_nodes");
@@ -395,23 +420,31 @@ class VerdictsTest {
         }
 
         @BiplaneTest(seeds = 1)
+        @LightLoad
+        @Nodes(1)
         void begun_for_nothing(Sql sql) {
             sql.execute("BEGIN");
         }
 
         @BiplaneTest(seeds = 1)
+        @LightLoad
+        @Nodes(1)
         void not_awaited(SimClock clock) {
             clock.run("1ms");
             clock.await(() -> false);
         }
 
         @BiplaneTest(seeds = 1)
+        @LightLoad
+        @Nodes(1)
         void no_time_but_a_step(Chaos chaos) {
             chaos.kill("n1");
         }
 
         @BiplaneTest(seeds = 1)
         @ExpectedToFail("rows are lost")
+        @LightLoad
+        @Nodes(1)
         void mistyped(Sql sql) {
             sql.execute("CREAT TABLE t (k INT PRIMARY KEY)");
         }
@@ -451,11 +484,13 @@ class VerdictsTest {
 
         @BiplaneTest(seeds = 1)
         @Clients(BadEnd.class)
+        @Nodes(1)
         void final_read_throws(SimClock clock) {
             clock.run("10ms");
         }
 
         @BiplaneTest(seeds = 1)
+        @LightLoad
         void waits_for_its_fault(Cluster cluster, Chaos chaos, SimClock clock) {
             String old = cluster.node("leaseholder(main.kv)").name();
             chaos.kill(old);
@@ -465,17 +500,23 @@ class VerdictsTest {
         }
 
         @BiplaneTest(seeds = 1)
+        @LightLoad
+        @Nodes(1)
         void answered_too_late(Sql sql, Chaos chaos, SimClock clock) {
             chaos.inject("pause: all_nodes, for: 500ms");
             clock.await(() -> !sql.query("SELECT 1").isEmpty()).within("100ms");
         }
 
         @BiplaneTest(seeds = 1)
+        @LightLoad
+        @Nodes(1)
         void mistyped_and_caught(Sql sql) {
             assertThrows(AssertionError.class, () -> sql.execute("INSERT INTO kv VALUE (1)"));
         }
 
         @BiplaneTest(seeds = 1)
+        @LightLoad
+        @Nodes(1)
         void committed_within(Sql sql, SimClock clock) {
             clock.run("1ms");
             assertThrows(
@@ -483,11 +524,14 @@ class VerdictsTest {
         }
 
         @BiplaneTest(seeds = 1)
+        @LightLoad
+        @Nodes(1)
         void set_for_nothing(Sql sql) {
             assertThrows(AssertionError.class, () -> sql.execute("SET application_name = 'shop'"));
         }
 
         @BiplaneTest(seeds = 1)
+        @Nodes(1)
         void times_of_the_future(Load load, SimClock clock) {
             clock.run("100ms");
             assertThat(load.errors()).isZero();
@@ -495,6 +539,7 @@ class VerdictsTest {
         }
 
         @BiplaneTest(seeds = 1)
+        @Nodes(1)
         void future_by_a_helper(Load load, SimClock clock) {
             clock.run("100ms");
             isCalm(load, Duration.ZERO);
@@ -506,17 +551,22 @@ class VerdictsTest {
         }
 
         @BiplaneTest(seeds = 1)
+        @LightLoad
+        @Nodes(1)
         void no_load_and_caught(Cluster cluster, SimClock clock) {
             clock.run("1ms");
             assertThrows(AssertionError.class, () -> cluster.load("nope").errors());
         }
 
         @BiplaneTest(seeds = 1)
+        @LightLoad
         void one_for_all(Cluster cluster) {
             assertThrows(AssertionError.class, () -> cluster.node("all_nodes"));
         }
 
         @BiplaneTest(seeds = 1)
+        @LightLoad
+        @Nodes(1)
         void needs_its_fault(Cluster cluster, Chaos chaos) {
             chaos.kill("n1");
             assertThat(cluster.node("n1").isRunning()).isTrue();

@@ -16,6 +16,7 @@ import java.util.List;
 
 /** The page on violations shows what a test says, but for numbers, and names files that exist. */
 class ViolationPageTest {
+    @Nodes(1)
     static class Cleaning {
         @BiplaneTest
         void test(Sql sql, SimClock clock) {
@@ -30,7 +31,13 @@ class ViolationPageTest {
         String page = Files.readString(Path.of("..", "..", "docs", "debugging.md"))
                 .split("## Reading a failure")[1]
                 .split("\n## ")[0];
-        assertThat(Launched.run(Cleaning.class, folder.resolve("search"), "biplane.seeds", "1")
+        assertThat(Launched.run(
+                                Cleaning.class,
+                                folder.resolve("search"),
+                                "biplane.seeds",
+                                "1",
+                                "biplane.shrink",
+                                "6")
                         .messages()
                         .get(0))
                 .containsPattern("(?m)^the whole run: mvn test .* -Dbiplane.seed=1$");
