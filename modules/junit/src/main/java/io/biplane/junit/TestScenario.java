@@ -297,7 +297,8 @@ record TestScenario(
             }
             try {
                 ScenarioFile file = path.isEmpty()
-                        ? ScenarioFile.parse(
+                        ? ScenarioFile.parseAt(
+                                Path.of("default"),
                                 test.toString(),
                                 hasLoad
                                         ? DEFAULT.formatted(
