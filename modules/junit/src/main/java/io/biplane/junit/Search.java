@@ -36,7 +36,6 @@ import java.util.stream.LongStream;
  */
 final class Search {
     private static final double NANOS_PER_SECOND = 1e9;
-    private static final System.Logger LOG = System.getLogger(Search.class.getName());
 
     private final TestPlan plan;
     private final Claims claims = new Claims();
@@ -146,15 +145,12 @@ final class Search {
         claims.publishUncaught(context);
         if (plan.test().isApplication()) {
             context.publishReportEntry("biplane.times", body.times().perRun());
-            LOG.log(
-                    System.Logger.Level.INFO,
-                    plan.test() + ", per run: " + body.times().perRun());
+            // Not logged: Spring Boot leaves the JDK's logging without a handler.
+            System.out.println(plan.test() + ", per run: " + body.times().perRun());
         }
         boolean isCutShort = results.size() < plan.seeds();
         if (isCutShort && !isBudgetOver()) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    plan.test() + " ran " + results.size() + " of " + plan.seeds()
+            System.err.println(plan.test() + " ran " + results.size() + " of " + plan.seeds()
                             + " seeds within biplane.budget");
         } else if (isCutShort) {
             throw failure(String.format(

@@ -23,7 +23,7 @@ public final class OrphanedSeeds {
     private OrphanedSeeds() {}
 
     /**
-     * Warns of those in a folder, by an entry and where JUnit logs; once for all tests that run
+     * Warns of those in a folder, by an entry and on standard error; once for all tests that run
      * together.
      *
      * @param marking what makes a method a test that keeps seeds
@@ -48,10 +48,10 @@ public final class OrphanedSeeds {
         }
     }
 
-    /** Warns that kept seeds do not run, by an entry and where JUnit logs. */
+    /** Warns that kept seeds do not run, by an entry and on standard error. */
     public static void tell(String text, ExtensionContext context) {
         context.publishReportEntry("biplane.orphaned", text);
-        System.getLogger(OrphanedSeeds.class.getName()).log(System.Logger.Level.WARNING, text);
+        System.err.println(text);
     }
 
     private static List<String> orphans(

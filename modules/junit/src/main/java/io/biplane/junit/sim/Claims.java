@@ -88,7 +88,7 @@ public final class Claims {
                 .collect(Collectors.joining(
                         "\n", "", more > 0 ? "\nand in " + more + " more seeds" : ""));
         context.publishReportEntry("biplane.uncaught", text);
-        System.getLogger(Claims.class.getName()).log(System.Logger.Level.WARNING, text);
+        System.err.println(text);
     }
 
     /** Claims that were asked for and never true, in the order of their texts. */
