@@ -9,6 +9,7 @@ import static org.mockito.Mockito.verify;
 
 import io.biplane.junit.BiplaneTest;
 import io.biplane.junit.Nodes;
+import io.biplane.junit.Scenario;
 import io.biplane.junit.sim.Apps;
 import io.biplane.junit.sim.Chaos;
 import io.biplane.junit.sim.Expect;
@@ -133,6 +134,12 @@ public final class Cases {
         OnVirtualThreads(@Autowired Books books, @Autowired Environment environment) {
             super(books, environment);
         }
+
+        @Override
+        @BiplaneTest(seeds = 1)
+        void work(Chaos chaos, Sql sql, SimClock clock) {
+            super.work(chaos, sql, clock);
+        }
     }
 
     @SpringBootTest(properties = "spring.liquibase.enabled=false")
@@ -152,6 +159,7 @@ public final class Cases {
         @Nested
         class Inner {
             @BiplaneTest(seeds = 1)
+            @Scenario(set = "setup=[src/test/resources/db/reader.sql]")
             void chaos(@Value("${library.port}") int port, @Autowired DataSource bean, Sql sql)
                     throws SQLException {
                 try (Connection pooled = pool.getConnection();
@@ -174,6 +182,11 @@ public final class Cases {
                                     "ALTER DATABASE library CONFIGURE ZONE USING gc.ttlseconds = 60");
                     assertThat(sql.query("SELECT * FROM t WHERE k = $1", 1)).isEmpty();
                     sql.transaction("INSERT INTO t VALUES (1)");
+                }
+                try (Connection reader = DriverManager.getConnection(
+                        "jdbc:postgresql://127.0.0.1:" + port + "/library?user=reader")) {
+                    assertThatThrownBy(() -> reader.createStatement().execute("SELECT * FROM t"))
+                            .hasMessageContaining("privilege");
                 }
             }
         }

@@ -151,7 +151,7 @@ final class Search {
         boolean isCutShort = results.size() < plan.seeds();
         if (isCutShort && !isBudgetOver()) {
             System.err.println(plan.test() + " ran " + results.size() + " of " + plan.seeds()
-                            + " seeds within biplane.budget");
+                    + " seeds within biplane.budget");
         } else if (isCutShort) {
             throw failure(String.format(
                     java.util.Locale.ROOT,

@@ -8,12 +8,17 @@ import library.Library;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.reporting.ReportEntry;
+import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -22,6 +27,8 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Runs the classes of {@link Cases}. JPA, Flyway and MockMvc are in examples/spring-shop. */
 class SpringTest {
@@ -30,6 +37,8 @@ class SpringTest {
 
     @TempDir
     Path folder;
+
+    private final Map<String, String> entries = new ConcurrentHashMap<>();
 
     /** Stands for the database in {@code application.properties}. */
     private ServerSocketChannel database;
@@ -51,7 +60,12 @@ class SpringTest {
     }
 
     private TestExecutionSummary run(Class<?> tests) {
-        var summary = new SummaryGeneratingListener();
+        var summary = new SummaryGeneratingListener() {
+            @Override
+            public void reportingEntryPublished(TestIdentifier test, ReportEntry entry) {
+                entries.putAll(entry.getKeyValuePairs());
+            }
+        };
         LauncherFactory.create()
                 .execute(
                         LauncherDiscoveryRequestBuilder.request()
@@ -74,12 +88,18 @@ class SpringTest {
     }
 
     @Test
-    void each_run_has_its_own_context_inside_the_simulation() {
+    @ExtendWith(OutputCaptureExtension.class)
+    void each_run_has_its_own_context_inside_the_simulation_and_is_timed(CapturedOutput output) {
         assertPasses(Cases.Features.class, 1);
         assertThat(Library.EVENTS)
                 .isEqualTo(Collections.nCopies(2, IN_A_SEED).stream()
                         .flatMap(List::stream)
                         .toList());
+        assertThat(entries.get("biplane.times"))
+                .matches("cluster \\S+ s, migrations \\S+ s, context \\S+ s, test \\S+ s")
+                .doesNotContain("cluster 0.00", "migrations 0.00", "context 0.00");
+        assertThat(output.getOut())
+                .contains("Features.work, per run: " + entries.get("biplane.times"));
     }
 
     @Test
