@@ -51,6 +51,9 @@ class StateChangesTest {
 
     static {
         WITHOUT_A_WORD.put("breaker.tripped", "each range may have some; counted by count(…)");
+        WITHOUT_A_WORD.put("changefeed.checkpoint", "each changefeed has some");
+        WITHOUT_A_WORD.put("changefeed.restarted", "counted by count(…)");
+        WITHOUT_A_WORD.put("changefeed.started", "each changefeed has one");
         WITHOUT_A_WORD.put("client.reconnected", "session_moved is the half that is asked for");
         WITHOUT_A_WORD.put("clock.unreliable", "clock_stopped is what it comes to by default");
         WITHOUT_A_WORD.put("clock.waiting", "each restart has one");
@@ -109,7 +112,7 @@ class StateChangesTest {
             }
         }
         assertThat(wrong).isEmpty();
-        assertThat(layers()).as("layers that tell of changes").hasSize(6);
+        assertThat(layers()).as("layers that tell of changes").hasSize(7);
         assertThat(records()).as("records found").hasSizeGreaterThan(40);
     }
 

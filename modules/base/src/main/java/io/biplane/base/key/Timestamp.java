@@ -85,4 +85,11 @@ public record Timestamp(long wallNanos, int logical) implements Comparable<Times
         return Math.floorDiv(wallNanos, 1_000_000_000L) + "." + fraction.substring(1) + ","
                 + logical;
     }
+
+    /** The highest timestamp below this one. */
+    public Timestamp previous() {
+        return logical == 0
+                ? new Timestamp(wallNanos - 1, Integer.MAX_VALUE)
+                : new Timestamp(wallNanos, logical - 1);
+    }
 }

@@ -17,7 +17,7 @@ public final class UriCredentials {
      * a misspelt name, which is an error, does not leak its value.
      */
     private static final Pattern PARAMETER = Pattern.compile(
-            "(?i)([?&](?=\\w*?(?:SECRET|TOKEN|CREDENTIALS|ACCOUNT_KEY|PASSWORD|SSLKEY|SSLCERT|SSLROOTCERT))\\w++=)[^&\\s'\"]+");
+            "(?i)([?&](?=\\w*?(?:SECRET|TOKEN|CREDENTIALS|ACCOUNT_KEY|PASSWORD|SSLKEY|SSLCERT|SSLROOTCERT|SASL_USER|CA_CERT|CLIENT_CERT|CLIENT_KEY|API_KEY|SHARED_?ACCESS_?KEY))\\w++=)[^&\\s'\"]+");
 
     /**
      * The password in {@code scheme://user:password@host}. It may contain an {@code @} or an

@@ -26,6 +26,11 @@ public record EventSentence(String kind, String template, boolean isNotable) {
             routine(
                     "breaker.tripped",
                     "{host} stopped waiting for the replica of {range} on {node}"),
+            routine("changefeed.checkpoint", "changefeed {job} of {scope} reached {high_water}"),
+            notable(
+                    "changefeed.restarted",
+                    "a changefeed of {scope} goes back to its checkpoint[ (job {job}): {reason}]"),
+            routine("changefeed.started", "{host} runs changefeed {job} of {scope} from {from}"),
             routine("client.reconnected", "{client} reconnected to {to}"),
             notable("clock.ended_process", "{host} exited because of its clock: {reason}"),
             routine("clock.jumped_back", "the clock of {host} jumped back by {by}"),

@@ -34,6 +34,8 @@ import io.biplane.node.status.NodeTable;
 import io.biplane.node.status.StatusService;
 import io.biplane.recovery.backup.BackupJob;
 import io.biplane.recovery.backup.BackupService;
+import io.biplane.recovery.changefeed.AggregatorService;
+import io.biplane.recovery.changefeed.ChangefeedJob;
 import io.biplane.recovery.processor.ProcessorService;
 import io.biplane.recovery.producer.ProducerJob;
 import io.biplane.recovery.producer.ProducerService;
@@ -299,12 +301,14 @@ final class NodeParts {
                                 new ProducerService(),
                                 new ProcessorService(),
                                 new BackupService(),
+                                new AggregatorService(),
                                 new RestoreService(),
                                 new BackfillService(SqlCostModel.defaults().rowNanos()))),
                 SqlCostModel.defaults(),
                 services,
                 List.of(
                         new BackupJob(),
+                        new ChangefeedJob(),
                         new RestoreJob(),
                         new ReaderJob(),
                         new GcJob(),

@@ -89,7 +89,8 @@ public final class TargetPrivileges {
                                 .require(user, ObjectPrivilege.RESTORE, ObjectPrivilege.CREATE)));
     }
 
-    private static Promise<Unit> check(
+    /** Applies a rule to the user and today's catalog, unless the user may do everything. */
+    public static Promise<Unit> check(
             ControlContext context, BiConsumer<Principal, CatalogSnapshot> rule) {
         if (SystemPrivileges.isTrusted(context.user())) {
             return Promise.done();

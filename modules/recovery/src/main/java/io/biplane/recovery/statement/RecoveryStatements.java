@@ -3,6 +3,7 @@ package io.biplane.recovery.statement;
 import io.biplane.base.async.Promise;
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Span;
+import io.biplane.recovery.changefeed.ChangefeedStatements;
 import io.biplane.recovery.source.ReplicatedSpans;
 import io.biplane.recovery.source.SourceClient;
 import io.biplane.recovery.source.SourceUri;
@@ -11,6 +12,7 @@ import io.biplane.recovery.storage.ExternalConnections;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.admin.RecoveryPort;
 import io.biplane.sql.ast.BackupStatement;
+import io.biplane.sql.ast.ChangefeedStatement;
 import io.biplane.sql.ast.ConnectionStatement;
 import io.biplane.sql.ast.CreateSchedule;
 import io.biplane.sql.ast.RecoveryStatement;
@@ -32,6 +34,7 @@ public final class RecoveryStatements implements RecoveryPort {
         return switch (statement) {
             case BackupStatement backup -> BackupStatements.columns(backup);
             case CreateSchedule _ -> ScheduleCreation.COLUMNS;
+            case ChangefeedStatement changefeed -> ChangefeedStatements.columns(changefeed);
             case ConnectionStatement connection -> ExternalConnections.columns(connection);
             case ReplicationStatement replication ->
                 new ReplicationStatements(context).columns(replication);
@@ -44,6 +47,8 @@ public final class RecoveryStatements implements RecoveryPort {
             case BackupStatement backup -> new BackupStatements(context).run(backup, session);
             case CreateSchedule create ->
                 new ScheduleCreation(context, create, session.path()).run();
+            case ChangefeedStatement changefeed ->
+                new ChangefeedStatements(context).run(changefeed, session);
             case ConnectionStatement connection ->
                 new ExternalConnections(context).run(connection, this::ping);
             case ReplicationStatement replication ->

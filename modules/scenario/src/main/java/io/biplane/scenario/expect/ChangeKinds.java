@@ -10,7 +10,8 @@ import java.util.List;
 public final class ChangeKinds {
     /** In ascending order. */
     public static final List<String> ALL = List.of("""
-            breaker.tripped client.reconnected clock.ended_process clock.jumped_back
+            breaker.tripped changefeed.checkpoint changefeed.restarted changefeed.started
+            client.reconnected clock.ended_process clock.jumped_back
             clock.refused clock.unreliable clock.waiting cluster.refused connection.refused
             descriptor_lease.awaited descriptor_lease.ended disk.ended_process
             drain.done drain.phase drain.remaining flow.cut flow.refused flow.rerun

@@ -47,6 +47,7 @@ statement
     | statusStatement
     | createSchedule
     | externalConnection
+    | changefeed
     | replication
     | transaction
     | virtualCluster
@@ -490,6 +491,14 @@ externalConnection
     | SHOW EXTERNAL word=name clusterName?
     ;
 
+// ---- changefeeds ----
+
+changefeed
+    : CREATE CHANGEFEED FOR TABLE? tableName (COMMA TABLE? tableName)* (INTO string)? backupOptions?
+    | CREATE CHANGEFEED (INTO string)? backupOptions? AS select
+    | SHOW CHANGEFEED (JOBS | JOB expr)
+    ;
+
 // ---- replication ----
 
 replication
@@ -865,7 +874,7 @@ columnWord : EXISTS | SUBSTRING | TIMESTAMP | TIMESTAMPTZ | TRIM ;
 /** Keywords that are printed as names without quotes. */
 plainWord
     : DAY | EXTENSION | HASH | HOUR | INDEXES | INTERVAL | INVERTED | INVISIBLE | KEYS | MINUTE | MONTH | SECOND
-    | ESCAPE | PLACING | SIMILAR | WITHIN
+    | CHANGEFEED | ESCAPE | PLACING | SIMILAR | WITHIN
     | STORED | UNTIL | VISIBILITY | VISIBLE | YEAR
     | FAILURE | GLOBAL | GOAL | LOCALITY | REGION | REGIONAL | REGIONS | SECONDARY | SURVIVAL | SURVIVE
     ;
@@ -918,6 +927,7 @@ GRANTS : 'grants' ; PRIVILEGES : 'privileges' ; OWNED : 'owned' ; OWNER : 'owner
 ROLE : 'role' ; ROLES : 'roles' ; USER : 'user' ; USERS : 'users' ;
 RANGES : 'ranges' ; SPLIT : 'split' ; UNSPLIT : 'unsplit' ; CONFIGURE : 'configure' ; RELOCATE : 'relocate' ; SCATTER : 'scatter' ;
 REPLICATION : 'replication' ; COMPLETE : 'complete' ;
+CHANGEFEED : 'changefeed' ;
 JOB : 'job' ; JOBS : 'jobs' ; PAUSE : 'pause' ; RESUME : 'resume' ; CANCEL : 'cancel' ;
 QUERY : 'query' ; QUERIES : 'queries' ; SESSIONS : 'sessions' ; STATEMENTS : 'statements' ;
 SCHEDULE : 'schedule' ; SCHEDULES : 'schedules' ; RECURRING : 'recurring' ;

@@ -1,9 +1,11 @@
 package io.biplane.sql.admin;
 
+import io.biplane.base.async.Promise;
 import io.biplane.sql.error.SqlError;
 import io.biplane.sql.types.SqlType;
 
 import java.util.List;
+import java.util.function.Supplier;
 
 /** The control plane's answers. */
 public sealed interface ControlReply {
@@ -26,6 +28,14 @@ public sealed interface ControlReply {
             rows = List.copyOf(rows);
         }
     }
+
+    /**
+     * Rows that arrive over time, perhaps without end.
+     *
+     * @param next waits for some rows, and gives none at the end; one call at a time
+     */
+    record Stream(List<Column> columns, Supplier<Promise<List<Object[]>>> next)
+            implements ControlReply {}
 
     /** Not done, for a reason the user should see. */
     record Refused(SqlError error) implements ControlReply {}

@@ -2,10 +2,14 @@ package io.biplane.sql.ast;
 
 import org.jspecify.annotations.NullMarked;
 
-/** A statement on backups, their storage or their schedules. */
+/** A statement on backups, their storage and schedules, replication or changefeeds. */
 @NullMarked
 public sealed interface RecoveryStatement extends Statement, Restricted
-        permits CreateSchedule, BackupStatement, ConnectionStatement, ReplicationStatement {
+        permits CreateSchedule,
+                BackupStatement,
+                ChangefeedStatement,
+                ConnectionStatement,
+                ReplicationStatement {
 
     /** Whether it changes anything, and so is refused in transactions. */
     boolean isChange();

@@ -133,7 +133,8 @@ final class ExprBinder {
             case Expr.ColumnName column -> column(column);
             case Expr.Placeholder placeholder -> parameters.reference(placeholder.number());
             case Expr.Binary binary -> binary(binary);
-            case Expr.FunctionCall call -> functions.bind(call);
+            case Expr.FunctionCall call ->
+                ChangefeedQuery.eventOp(call, scope).orElseGet(() -> functions.bind(call));
             case Expr.IsTest is -> isTest(is);
             case Expr.Unary unary -> unary(unary);
             case Expr.Cast cast -> cast(cast);

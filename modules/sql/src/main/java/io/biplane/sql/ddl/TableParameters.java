@@ -35,7 +35,7 @@ import java.util.TreeMap;
  */
 @NullMarked
 final class TableParameters {
-    /** It has nothing to act on, because there are no changefeeds. */
+    /** It is only stored: changefeeds send the deletes all the same. */
     private static final String NO_CHANGEFEEDS = "ttl_disable_changefeed_replication";
 
     private static final List<String> NAMES = List.of(

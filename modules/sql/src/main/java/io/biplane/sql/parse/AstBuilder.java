@@ -154,6 +154,9 @@ final class AstBuilder {
         if (kind instanceof BiplaneSqlParser.ExternalConnectionContext connection) {
             return ConnectionSyntax.build(connection);
         }
+        if (kind instanceof BiplaneSqlParser.ChangefeedContext changefeed) {
+            return ChangefeedSyntax.build(changefeed, exprs);
+        }
         if (kind instanceof BiplaneSqlParser.ReplicationContext replication) {
             return new ReplicationBuilder(exprs).statement(replication);
         }

@@ -2,6 +2,7 @@ package io.biplane.sql.parse;
 
 import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.sql.ast.BackupStatement;
+import io.biplane.sql.ast.ChangefeedStatement;
 import io.biplane.sql.ast.ConnectionStatement;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.CreateSchedule;
@@ -62,6 +63,7 @@ public final class Unparser {
             case CreateSchedule create -> ScheduleSyntax.unparse(create);
             case StatusStatement status -> StatusSyntax.unparse(status);
             case JobStatement jobs -> jobs.tag() + " " + QueryUnparser.unparse(jobs.ids());
+            case ChangefeedStatement changefeed -> ChangefeedSyntax.unparse(changefeed);
             case ConnectionStatement connection -> ConnectionSyntax.unparse(connection);
             case ReplicationStatement replication -> ReplicationUnparser.unparse(replication);
             case RangeStatement ranges -> RangeUnparser.unparse(ranges);

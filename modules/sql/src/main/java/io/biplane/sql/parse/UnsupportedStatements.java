@@ -95,12 +95,13 @@ final class UnsupportedStatements {
                     "Use COMMIT: there is no two-phase commit.",
                     "commit prepared",
                     "rollback prepared"),
+            new Group(
+                    "Cancel the job, and create a changefeed with its high-water mark as the cursor.",
+                    "alter changefeed"),
+            new Group("Use CREATE CHANGEFEED without INTO.", "experimental changefeed"),
             new Group("Use EXPLAIN (VERBOSE).", "explain verbose"),
             new Group(
                     "Nothing takes its place; the report of a run shows what the cluster did.",
-                    "create changefeed",
-                    "alter changefeed",
-                    "experimental changefeed",
                     "inspect",
                     "show inspect",
                     "show range",

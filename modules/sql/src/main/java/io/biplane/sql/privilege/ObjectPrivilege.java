@@ -3,6 +3,7 @@ package io.biplane.sql.privilege;
 /** A privilege on a database, schema, table, view, sequence or type. */
 public enum ObjectPrivilege {
     BACKUP,
+    CHANGEFEED,
     CONNECT,
     CREATE,
     DELETE,
@@ -19,7 +20,7 @@ public enum ObjectPrivilege {
             case BACKUP -> kind == ObjectKind.DATABASE || kind == ObjectKind.TABLE;
             case CONNECT, RESTORE -> kind == ObjectKind.DATABASE;
             case CREATE -> kind != ObjectKind.TYPE;
-            case DELETE, INSERT -> kind == ObjectKind.TABLE;
+            case CHANGEFEED, DELETE, INSERT -> kind == ObjectKind.TABLE;
             case SELECT, UPDATE -> kind == ObjectKind.TABLE || kind == ObjectKind.SEQUENCE;
             case DROP, ZONECONFIG -> kind != ObjectKind.SCHEMA && kind != ObjectKind.TYPE;
             case USAGE -> kind != ObjectKind.DATABASE && kind != ObjectKind.TABLE;

@@ -29,7 +29,8 @@ public record RoleOptions(SortedMap<String, String> values) {
 
     /**
      * Those that NO before the name removes. Each acts as the system privilege of its name. The
-     * first two concern row-level security and changefeeds, which are not supported.
+     * first two concern row-level security and the older way to allow changefeeds, which are not
+     * supported.
      */
     public static final List<String> FLAGS = List.of(
             "BYPASSRLS",

@@ -29,6 +29,7 @@ public final class ProtocolSession {
         return switch (call) {
             case SessionCall.Run run -> session.execute(run.statement());
             case SessionCall.RunPrepared run -> session.execute(run.statement(), run.parameters());
+            case SessionCall.More _ -> session.more();
             case SessionCall.Prepare prepare ->
                 session.prepare(prepare.name(), prepare.sql(), prepare.declared());
             case SessionCall.Reserve(String name, String sql) -> session.reserve(name, sql);
@@ -56,6 +57,7 @@ public final class ProtocolSession {
     }
 
     private Promise<StatementResult> configure(SortedMap<String, String> variables) {
+        session.allowPartialResults();
         try {
             variables.forEach(
                     (name, value) -> session.setVariable(name.toLowerCase(Locale.ROOT), value));

@@ -93,6 +93,14 @@ public sealed interface SessionCall {
         }
     }
 
+    /** Waits for the rows that follow a partial result of {@code sql}. */
+    record More(String sql) implements SessionCall {
+        @Override
+        public Optional<String> running() {
+            return Optional.of(sql);
+        }
+    }
+
     /** Forgets what was prepared, if there is such a thing. */
     record Forget(String name) implements SessionCall {}
 

@@ -457,7 +457,19 @@ public final class SqlSession {
      * Nothing happens if none runs.
      */
     public void cancel() {
+        runner.streamed().cancel();
         bounds.cancel(CANCELED);
+    }
+
+    /** From now on a result may be {@linkplain StatementResult#isPartial partial}. */
+    public void allowPartialResults() {
+        runner.streamed().sendInParts();
+    }
+
+    /** Waits for the rows that follow a partial result. */
+    public Promise<StatementResult> more() {
+        WorkCounters work = new WorkCounters();
+        return start(work, () -> runner.streamed().more(work));
     }
 
     /** As {@link #cancel}, because {@link #statementTimeoutMillis} have passed. */

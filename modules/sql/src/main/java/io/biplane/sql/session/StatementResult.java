@@ -22,6 +22,14 @@ public record StatementResult(
         String commandTag,
         Optional<SqlError> error,
         WorkCounters work) {
+    /** The tag of a result that is only a part of its statement's rows. */
+    static final String PARTIAL = "PARTIAL";
+
+    /** Whether {@link SqlSession#more} has further rows of the statement. */
+    public boolean isPartial() {
+        return commandTag.equals(PARTIAL);
+    }
+
     /** A statement that came to nothing but an error. */
     public static StatementResult failed(SqlError error, WorkCounters work) {
         return new StatementResult(List.of(), List.of(), "", Optional.of(error), work);

@@ -7,6 +7,7 @@ import io.biplane.sql.admin.ControlPlane;
 import io.biplane.sql.admin.ControlReply;
 import io.biplane.sql.admin.RecoveryPort;
 import io.biplane.sql.ast.BackupStatement;
+import io.biplane.sql.ast.ChangefeedStatement;
 import io.biplane.sql.ast.ControlStatement;
 import io.biplane.sql.ast.Expr;
 import io.biplane.sql.ast.FingerprintStatement;
@@ -66,6 +67,7 @@ final class StatementRunner {
     private final FingerprintRunner fingerprints;
     private final StatementBounds bounds;
     private final SessionContext view;
+    private final StreamedRows streamed;
 
     StatementRunner(
             TenantSql server,
@@ -81,6 +83,7 @@ final class StatementRunner {
         this.variables = view.sessionVariables();
         this.view = view;
         this.bounds = bounds;
+        this.streamed = new StreamedRows(bounds);
         this.plans = new PlanSource(server, connection, bounds, authorizer);
         this.past = new PastReads(server, connection, transaction, view, bounds);
         this.queries = new QueryRunner(server, ports, transaction, view, plans, past, bounds);
@@ -527,9 +530,10 @@ final class StatementRunner {
     }
 
     private Promise<StatementResult> recovery(RecoveryStatement statement, WorkCounters work) {
-        boolean joinsTransaction = statement instanceof BackupStatement backup
-                && backup.isDetached()
-                && transaction.open().filter(open -> !open.isReadOnly()).isPresent();
+        boolean joinsTransaction =
+                (statement instanceof BackupStatement backup && backup.isDetached()
+                                || statement instanceof ChangefeedStatement && statement.isChange())
+                        && transaction.open().filter(open -> !open.isReadOnly()).isPresent();
         if (statement.isChange() && !joinsTransaction) {
             checkAlone(statement.tag());
         }
@@ -542,7 +546,13 @@ final class StatementRunner {
                             ? bounds.awaitChange(statement.tag(), running)
                             : bounds.cancellation().orCancelled(running);
                 })
-                .map(reply -> controlResult(statement.tag(), reply, work));
+                .flatMap(reply -> reply instanceof ControlReply.Stream rows
+                        ? streamed.begin(statement.tag(), columns(rows.columns()), rows, work)
+                        : Promise.ready(controlResult(statement.tag(), reply, work)));
+    }
+
+    StreamedRows streamed() {
+        return streamed;
     }
 
     private final class RecoverySession implements RecoveryPort.Session {
@@ -613,6 +623,7 @@ final class StatementRunner {
             case ControlReply.Refused(SqlError error) -> throw error.toException();
             case ControlReply.Rows rows ->
                 StatementResult.rows(columns(rows.columns()), rows.rows(), tag, work);
+            case ControlReply.Stream _ -> throw new InvariantViolation(tag + " streams its rows");
             case ControlReply.Done _ -> StatementResult.done(tag, work);
         };
     }

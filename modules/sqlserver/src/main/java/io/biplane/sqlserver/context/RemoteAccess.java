@@ -6,7 +6,10 @@ import org.jspecify.annotations.NullMarked;
 
 import java.util.List;
 
-/** How a node's surroundings interpret a replication URI. No real host is ever looked up. */
+/**
+ * How a node's surroundings interpret the URI of a source cluster or a sink. No real host is ever
+ * looked up.
+ */
 @NullMarked
 public interface RemoteAccess {
     /**
@@ -16,4 +19,10 @@ public interface RemoteAccess {
 
     /** Whether the password of a URI proves a user. */
     boolean isPassword(ScramVerifier verifier, String password);
+
+    /** The simulated host behind every {@code kafka://} address. */
+    String kafkaHost();
+
+    /** Whether a changefeed was told to go back to its checkpoint since the last call. */
+    boolean takeRestart(long changefeedJob);
 }

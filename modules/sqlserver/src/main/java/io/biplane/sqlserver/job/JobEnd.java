@@ -24,4 +24,7 @@ public sealed interface JobEnd {
 
     /** The job gives up its claim, and any server resumes it at that time of the hybrid clock. */
     record Suspended(long untilNanos, JobProgress progress) implements JobEnd {}
+
+    /** The job waits for RESUME JOB. */
+    record Paused(JobProgress progress) implements JobEnd {}
 }

@@ -127,6 +127,9 @@ public final class JobRunner extends AbstractBehavior<JobRunner.Command> {
                 job.write(
                         transaction -> Promise.done(),
                         (row, done) -> row.suspended(untilNanos, progress, 0));
+            case JobEnd.Paused(JobProgress progress) ->
+                job.write(_ -> Promise.done(), (row, _) -> row.with(progress).in(JobStatus.PAUSED))
+                        .then(_ -> new Jobs(job.control()).emitStatus(job.record()));
             case JobEnd.Succeeded(byte[] result, var writes) ->
                 job.write(
                                 transaction -> writes.apply(transaction).unit(),

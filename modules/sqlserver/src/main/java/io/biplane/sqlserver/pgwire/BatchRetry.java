@@ -67,6 +67,7 @@ final class BatchRetry {
      */
     boolean hold(SessionCall call, StatementResult result, Consumer<StatementResult> write) {
         if (session.state() == SessionState.IDLE
+                || result.isPartial()
                 || result.rows().size() > session.resultsBufferBytes() / ROW_BYTES_MIN) {
             output.release();
         }

@@ -308,7 +308,7 @@ final class ExtendedQuery implements CopyTransfer.Owner {
     }
 
     private void endRows(Portal portal, int count) {
-        if (portal.isAtEnd()) {
+        if (!portal.isSuspended()) {
             session.output().commandComplete(portal.tag(count));
         } else {
             session.output().signal('s');
@@ -324,6 +324,12 @@ final class ExtendedQuery implements CopyTransfer.Owner {
     private Promise<Conversation.Phase> send(Portal portal, int rowsMax) {
         List<Row> rows = portal.take(rowsMax);
         return session.send(portal.encoder(), rows, () -> {
+            if (portal.isPartial() && (rowsMax <= 0 || rows.size() < rowsMax)) {
+                return call(new SessionCall.More(portal.statement().sql()), reply -> {
+                    portal.onResult(reply.result());
+                    return send(portal, Math.max(0, rowsMax - rows.size()));
+                });
+            }
             endRows(portal, rows.size());
             return goOn();
         });

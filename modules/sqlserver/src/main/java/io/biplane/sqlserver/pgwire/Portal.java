@@ -87,7 +87,12 @@ final class Portal {
 
     /** Whether it has run and still has rows. */
     boolean isSuspended() {
-        return hasRun() && !isAtEnd();
+        return hasRun() && (!isAtEnd() || isPartial());
+    }
+
+    /** Whether the session has more rows than those that are kept here. */
+    boolean isPartial() {
+        return result.orElseThrow().isPartial();
     }
 
     /** Whether what it has run is a SELECT that changes nothing and has no subquery. */

@@ -5,6 +5,7 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.parse.CopyStatement;
 import io.biplane.sql.parse.SqlScript;
+import io.biplane.sql.protocol.CallReply;
 import io.biplane.sql.protocol.SessionCall;
 import io.biplane.sql.session.SqlSession;
 import io.biplane.sql.session.StatementResult;
@@ -25,6 +26,7 @@ final class ScriptPhase implements Conversation.Phase, CopyTransfer.Owner {
 
     private boolean isCanceled;
     private String lastTag = "";
+    private String running = "";
 
     /**
      * @param isInBatch whether the statements join a transaction of an extended query, and end it
@@ -63,6 +65,7 @@ final class ScriptPhase implements Conversation.Phase, CopyTransfer.Owner {
             return Optional.of(refuse(SqlSession.CANCELED));
         }
         SqlScript.Piece statement = left.remove();
+        running = statement.text();
         Optional<CopyStatement> copy;
         try {
             session.checkNoActivePortal(statement.text());
@@ -129,7 +132,20 @@ final class ScriptPhase implements Conversation.Phase, CopyTransfer.Owner {
         }
         RowEncoder encoder = RowEncoder.text(result.columns());
         encoder.writeDescription(session.output());
-        return session.send(encoder, result.rows(), () -> complete(result.commandTag()));
+        return send(encoder, result);
+    }
+
+    private Promise<Conversation.Phase> send(RowEncoder encoder, StatementResult result) {
+        return session.send(
+                encoder,
+                result.rows(),
+                () -> result.isPartial()
+                        ? session.call(new SessionCall.More(running))
+                                .map(CallReply::result)
+                                .flatMap(next -> next.error()
+                                        .map(this::fail)
+                                        .orElseGet(() -> send(encoder, next)))
+                        : complete(result.commandTag()));
     }
 
     /** The last statement is complete when its transaction is. */

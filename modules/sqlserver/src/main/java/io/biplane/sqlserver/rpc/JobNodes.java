@@ -25,6 +25,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -89,6 +90,16 @@ public final class JobNodes {
     /** Runs all tasks, a few at a time on each node. */
     public <T> Promise<Unit> run(
             List<T> tasks, Function<T, Key> keyOf, BiFunction<T, Node, Promise<?>> action) {
+        return assign(tasks, keyOf)
+                .flatMap(byHost -> Workers.forEach(
+                        List.copyOf(byHost.entrySet()),
+                        hosts.size(),
+                        own -> Workers.forEach(
+                                own.getValue(), task -> action.apply(task, node(own.getKey())))));
+    }
+
+    /** The tasks of each node, by its address. A node may have none. */
+    public <T> Promise<SortedMap<String, List<T>>> assign(List<T> tasks, Function<T, Key> keyOf) {
         if (hosts.isEmpty()) {
             return Promise.failed(NO_NODE);
         }
@@ -99,11 +110,7 @@ public final class JobNodes {
                         tasks,
                         task -> hostOf(keyOf.apply(task))
                                 .then(host -> withRoom(byHost, host, share).add(task)))
-                .andThen(() -> Workers.forEach(
-                        List.copyOf(byHost.entrySet()),
-                        hosts.size(),
-                        own -> Workers.forEach(
-                                own.getValue(), task -> action.apply(task, node(own.getKey())))));
+                .map(_ -> byHost);
     }
 
     /** The tasks of a host, or of the one with the fewest if that host has its share. */

@@ -1,14 +1,17 @@
 package io.biplane.testbed.cluster;
 
+import io.biplane.kernel.sim.Simulation;
 import io.biplane.recovery.source.SourceUri;
 import io.biplane.sql.user.ScramVerifier;
 import io.biplane.sqlserver.context.RemoteAccess;
+import io.biplane.testbed.kafka.Kafka;
 
 import org.jspecify.annotations.NullMarked;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
 /**
@@ -27,7 +30,33 @@ public final class ClusterAddresses implements RemoteAccess {
     private boolean resolvesNames = true;
     private BiPredicate<ScramVerifier, String> passwordCheck = ScramVerifier::matches;
 
-    ClusterAddresses() {}
+    private final Kafka kafka;
+
+    /** The changefeeds that are to go back to their checkpoints. */
+    private final TreeSet<Long> restarts = new TreeSet<>();
+
+    /** @param beside the node in whose zone the Kafka machine stands */
+    ClusterAddresses(Simulation sim, NodeConfig beside) {
+        this.kafka = new Kafka(sim, beside.region(), beside.zone());
+    }
+
+    Kafka kafka() {
+        return kafka;
+    }
+
+    void requestRestart(long changefeedJob) {
+        restarts.add(changefeedJob);
+    }
+
+    @Override
+    public String kafkaHost() {
+        return kafka.address();
+    }
+
+    @Override
+    public boolean takeRestart(long changefeedJob) {
+        return restarts.remove(changefeedJob);
+    }
 
     void add(SimCluster cluster) {
         clusters.add(cluster);

@@ -40,6 +40,7 @@ import io.biplane.storage.journal.PersistencePlugins;
 import io.biplane.testbed.invariant.ReaderTenants;
 import io.biplane.testbed.invariant.TenantIsolation;
 import io.biplane.testbed.invariant.VersionOrder;
+import io.biplane.testbed.kafka.Kafka;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -127,7 +128,11 @@ public final class SimCluster {
 
     /** Adds the machines to the simulation; nothing is booted. */
     public static SimCluster create(Simulation sim, ClusterConfig config) {
-        return create(sim, config, new ObjectStore(), new ClusterAddresses());
+        return create(
+                sim,
+                config,
+                new ObjectStore(),
+                new ClusterAddresses(sim, config.nodes().getFirst()));
     }
 
     static SimCluster create(
@@ -301,6 +306,19 @@ public final class SimCluster {
     /** Replaces the external I/O folders on the simulated disks, for processes booted later. */
     public void externalIoFolders(Function<HostServices, LocalFolder> folders) {
         files = new FileService.Places(files.objectStore(), folders);
+    }
+
+    /** The machine behind {@code kafka://}, which the clusters of a simulation share. */
+    public Kafka kafka() {
+        return addresses.kafka();
+    }
+
+    /**
+     * Makes a changefeed go back to its checkpoint, without a wait, when one of its aggregators
+     * next reports.
+     */
+    public void restartChangefeed(long job) {
+        addresses.requestRestart(job);
     }
 
     /** Where replication URIs lead. The clusters of a simulation share it. */

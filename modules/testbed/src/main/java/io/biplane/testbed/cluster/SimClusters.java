@@ -7,6 +7,7 @@ import io.biplane.kvserver.bootstrap.RangeSeed;
 import io.biplane.node.files.ObjectStore;
 import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.testbed.invariant.ClusterIsolation;
+import io.biplane.testbed.kafka.Kafka;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,7 +38,8 @@ public final class SimClusters {
     public static SimClusters create(Simulation sim, List<ClusterConfig> configs) {
         SimClusters all = new SimClusters();
         ObjectStore objectStore = new ObjectStore();
-        ClusterAddresses addresses = new ClusterAddresses();
+        ClusterAddresses addresses =
+                new ClusterAddresses(sim, configs.getFirst().nodes().getFirst());
         for (ClusterConfig config : configs) {
             if (config.name().isEmpty() != (configs.size() == 1)
                     || all.clusters.containsKey(config.name())) {
@@ -193,6 +195,11 @@ public final class SimClusters {
     /** The store behind {@code s3://}. */
     public ObjectStore objectStore() {
         return all().get(0).objectStore();
+    }
+
+    /** The machine behind {@code kafka://}. */
+    public Kafka kafka() {
+        return all().getFirst().kafka();
     }
 
     /** Where replication URIs lead. */
