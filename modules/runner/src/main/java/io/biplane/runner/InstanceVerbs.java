@@ -6,10 +6,12 @@ import io.biplane.kernel.sim.Host;
 import io.biplane.runner.VerbExecutor.Firing;
 import io.biplane.runner.api.StepOutcome;
 import io.biplane.scenario.timeline.InstanceFault;
+import io.biplane.scenario.timeline.ProcessVerb;
 import io.biplane.testbed.fault.Fault;
 import io.biplane.testbed.fault.Faults;
 import io.biplane.testbed.fault.Impairment;
 import io.biplane.testbed.fault.Noise;
+import io.biplane.testbed.kafka.Kafka;
 
 import org.jspecify.annotations.NullMarked;
 
@@ -18,7 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Faults of the machines of an application's instances. {@link LastingFaults} ends them. */
+/**
+ * Faults of the machines of an application's instances, and of Kafka. {@link LastingFaults} ends
+ * them.
+ */
 @NullMarked
 final class InstanceVerbs {
     private final Faults faults;
@@ -62,6 +67,17 @@ final class InstanceVerbs {
         }
     }
 
+    /** {@code kill} or {@code power_off} of the Kafka machine, which keeps its messages. */
+    void endKafka(ProcessVerb verb, Firing firing) {
+        Host host = world.clusters().kafka().host();
+        lasting.began(
+                firing,
+                takeDown(host, verb instanceof ProcessVerb.PowerOff ? host::powerOff : host::kill));
+        if (firing.step().forNanos().isEmpty()) {
+            firing.progress().complete();
+        }
+    }
+
     private List<String> others(Host host) {
         return world.simulation().hosts().stream()
                 .filter(other -> other != host)
@@ -78,7 +94,12 @@ final class InstanceVerbs {
         List<Fault> all = outagesOf(host);
         all.add(outage);
         return outage.onEnd(() -> {
-            if (all.remove(outage) && all.isEmpty()) {
+            if (!all.remove(outage) || !all.isEmpty()) {
+                return;
+            }
+            if (host.name().equals(Kafka.HOST)) {
+                world.clusters().kafka().start();
+            } else {
                 world.loads().startInstance(host.name());
             }
         });

@@ -311,6 +311,9 @@ final class TargetResolver {
         if (target instanceof Target.Coordinator coordinator) {
             return coordinatorOf.apply(coordinator.job()).stream().toList();
         }
+        if (target instanceof Target.Kafka) {
+            return List.of(clusters.kafka().host().name());
+        }
         if (target instanceof Target.Clients clients) {
             return Loads.hostsOf(
                     clients.load(), scenario.load(clients.load()).orElseThrow().regions());

@@ -562,6 +562,8 @@ final class VerbExecutor {
         }
         world.inventory().before(verb, firing.sides(), targets::nameOf);
         switch (verb) {
+            case ProcessVerb process
+            when process.namesKafka() -> instanceVerbs.endKafka(process, firing);
             case ProcessVerb process -> nodeVerbs.begin(process, firing);
             case AdminVerb admin -> adminVerbs.begin(admin, firing);
             case StreamVerb stream -> streamVerbs.begin(stream, firing);

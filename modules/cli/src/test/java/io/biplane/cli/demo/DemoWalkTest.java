@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 
 /**
  * The walkthroughs of {@code docs/demo.md}, {@code docs/ranges.md}, {@code docs/regions.md},
- * {@code docs/backup.md} and {@code docs/replication.md}, command by command. They need psql on the
- * PATH.
+ * {@code docs/backup.md}, {@code docs/changefeeds.md} and {@code docs/replication.md}, command by
+ * command. They need psql on the PATH.
  */
 @Timeout(600)
 class DemoWalkTest {
@@ -72,6 +72,12 @@ class DemoWalkTest {
     @Tag("slow")
     void psql_splits_a_table_and_sees_its_ranges() throws Exception {
         follow("ranges.md", "ranges");
+    }
+
+    @Test
+    @Tag("slow")
+    void psql_follows_a_changefeed_and_loses_its_sink() throws Exception {
+        follow("changefeeds.md", "changefeeds");
     }
 
     /** Its latencies are in virtual time. */

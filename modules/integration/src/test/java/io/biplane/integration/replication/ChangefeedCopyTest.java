@@ -57,7 +57,9 @@ class ChangefeedCopyTest {
             test.rows("main", "CREATE TABLE u (k INT PRIMARY KEY, v INT)");
             test.rows("main", "INSERT INTO u VALUES (1, 1)");
             test.rows("main", "ALTER TABLE u CONFIGURE ZONE USING gc.ttlseconds = 6");
-            test.rows("main", "CREATE CHANGEFEED FOR u INTO 'null://' WITH min_checkpoint_frequency = '5s'");
+            test.rows(
+                    "main",
+                    "CREATE CHANGEFEED FOR u INTO 'null://' WITH min_checkpoint_frequency = '5s'");
             Object at = test.sql("main", "SELECT cluster_logical_timestamp()")
                     .rows()
                     .getFirst()
@@ -69,7 +71,8 @@ class ChangefeedCopyTest {
             test.runFor(90);
 
             assertThat(test.rows("main", again)).hasSize(1);
-            assertThat(test.error("main", again.replace("FOR t", "FOR u"))).contains("GC threshold");
+            assertThat(test.error("main", again.replace("FOR t", "FOR u")))
+                    .contains("GC threshold");
 
             test.rows("main", "SET CLUSTER SETTING changefeed.protect_timestamp.max_age = '1m'");
             test.runFor(160);

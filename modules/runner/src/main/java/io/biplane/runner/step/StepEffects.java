@@ -28,6 +28,7 @@ import io.biplane.testbed.cluster.PlacedRange;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.SimClusters;
 import io.biplane.testbed.cluster.SimNode;
+import io.biplane.testbed.kafka.Kafka;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -211,7 +212,10 @@ public final class StepEffects {
         } else if (areIndependent()
                 && names.stream().filter(side -> !side.isEmpty()).count() == 1) {
             reasons.addAll(strangers(sides, names));
-        } else if (areIndependent() && sides.size() > 1 && areStrangers(sides)) {
+        } else if (areIndependent()
+                && !verb.namesKafka()
+                && sides.size() > 1
+                && areStrangers(sides)) {
             reasons.add("its sides lie in different clusters, which send each other nothing");
         }
         Set<String> seen = new LinkedHashSet<>();
@@ -310,14 +314,19 @@ public final class StepEffects {
     public List<List<String>> withoutClients(List<List<String>> sides) {
         return sides.stream()
                 .map(side -> side.stream()
-                        .filter(host -> loadOn(host, loads).isEmpty())
+                        .filter(host -> loadOn(host, loads).isEmpty() && !host.equals(Kafka.HOST))
                         .toList())
                 .toList();
     }
 
-    /** The cluster that a machine is part of, or that the clients on it talk to. */
+    /**
+     * The cluster that a machine is part of, or that the clients on it talk to; for Kafka, the
+     * first.
+     */
     public static SimCluster clusterOf(String host, List<LoadSpec> loads, SimClusters clusters) {
-        return clusters.of(loadOn(host, loads).map(LoadSpec::virtualCluster).orElse(host));
+        return host.equals(Kafka.HOST)
+                ? clusters.all().getFirst()
+                : clusters.of(loadOn(host, loads).map(LoadSpec::virtualCluster).orElse(host));
     }
 
     private static Optional<LoadSpec> loadOn(String host, List<LoadSpec> loads) {

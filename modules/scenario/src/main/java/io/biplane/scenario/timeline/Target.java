@@ -100,6 +100,26 @@ public sealed interface Target {
         }
     }
 
+    /** No node, but the machine behind the sinks of changefeeds: {@code kafka}. */
+    record Kafka(SourcePosition position) implements Target {
+        public static final String NAME = "kafka";
+
+        @Override
+        public boolean mayBe(String machine) {
+            return machine.equals(NAME);
+        }
+
+        @Override
+        public boolean mayBeIn(String cluster) {
+            return false;
+        }
+
+        @Override
+        public String toString() {
+            return NAME;
+        }
+    }
+
     /**
      * All nodes of a region or zone: {@code region(us-east)}.
      *

@@ -112,4 +112,9 @@ public sealed interface Verb
     default boolean changesMembers() {
         return has(VerbFacts.Trait.CHANGES_MEMBERS);
     }
+
+    /** Whether one of its targets is the Kafka machine. */
+    default boolean namesKafka() {
+        return targets().anyMatch(Target.Kafka.class::isInstance);
+    }
 }

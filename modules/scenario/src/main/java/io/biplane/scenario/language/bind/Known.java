@@ -232,6 +232,11 @@ record Known(
             if (!jobs.contains(coordinator.job())) {
                 missing(coordinator.position(), "job type or stream", coordinator.job(), jobs);
             }
+        } else if (written instanceof Target.Kafka) {
+            context.mistake(
+                    written.position(),
+                    "'kafka' is no node",
+                    "name it in kill, power_off, pause, resume, slow_cpu, isolate, or at one end of links");
         } else if (written instanceof Target.Clients) {
             context.mistake(
                     written.position(),
@@ -259,7 +264,7 @@ record Known(
             checkLoad(clients.load(), clients.position());
             return written;
         }
-        return target(written);
+        return written instanceof Target.Kafka ? written : target(written);
     }
 
     private Target group(Target.Group written) {

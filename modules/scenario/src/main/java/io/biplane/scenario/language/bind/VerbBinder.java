@@ -39,6 +39,15 @@ import java.util.function.Consumer;
  * what the keys of some verbs demand of each other.
  */
 record VerbBinder(Known known, VerbShape shape, Fields fields) {
+    /** The verbs whose nodes may be the Kafka machine. It may also stand at one end of links. */
+    private static final List<Class<?>> OF_KAFKA = List.of(
+            ProcessVerb.Kill.class,
+            ProcessVerb.PowerOff.class,
+            MachineFault.Pause.class,
+            Remedy.Resume.class,
+            MachineFault.SlowCpu.class,
+            NetworkFault.Isolate.class);
+
     /** The verb's record. */
     Verb bind() {
         int failuresBefore = known.context().failures();
@@ -83,6 +92,9 @@ record VerbBinder(Known known, VerbShape shape, Fields fields) {
         if (written instanceof Optional<?> item) {
             return item.filter(value -> form != Form.STEP_ID || !value.equals("all"))
                     .map(value -> resolve(form, value, position));
+        }
+        if (written instanceof Target.Kafka && OF_KAFKA.contains(shape.type())) {
+            return written;
         }
         return switch (form) {
             case NODE, NODES, CLIENTS_SIDE -> known.target((Target) written);
@@ -214,6 +226,13 @@ record VerbBinder(Known known, VerbShape shape, Fields fields) {
     /** Reports keys that contradict each other. Those of most verbs cannot. */
     private void check(Verb verb, boolean areNamesKnown) {
         switch (verb) {
+            case ProcessVerb process
+            when process.namesKafka() && process.nodes().size() > 1 && areNamesKnown ->
+                known.context()
+                        .mistake(
+                                fields.position(),
+                                "one step cannot end both 'kafka' and nodes",
+                                "write two steps at the same time");
             case AdminVerb.Restore _
             when has("clients") && !has("load") ->
                 report(

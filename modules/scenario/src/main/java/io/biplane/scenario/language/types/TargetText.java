@@ -38,6 +38,7 @@ public final class TargetText {
     static final String TARGET_PATTERN = Names.IN_CLUSTER + "n[1-9][0-9]*"
             + "|(" + String.join("|", RANGE_ROLES.keySet()) + ")\\((" + RANGE_PATTERN + ")\\)"
             + "|gateway\\(staged\\)"
+            + "|" + Target.Kafka.NAME
             + "|coordinator\\(" + Names.NAME + "\\)"
             + "|clients\\(" + Names.NAME + "\\)"
             + "|gateway\\(" + Names.NAME + "-" + NUMBER + "\\)"
@@ -155,6 +156,9 @@ public final class TargetText {
         Matcher call = CALL.matcher(text);
         if (call.matches()) {
             return role(call.group(1), call.group(2), text, position);
+        }
+        if (text.equals(Target.Kafka.NAME)) {
+            return new Target.Kafka(position);
         }
         int dot = text.indexOf('.');
         String word = text.substring(dot + 1);
