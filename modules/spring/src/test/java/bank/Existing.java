@@ -112,7 +112,7 @@ public final class Existing {
     @TestPropertySource(
             properties = {
                 "spring.datasource.url=${BANK_URL:jdbc:postgresql://db.invalid/Bank?ApplicationName=till&sslmode=require}",
-                "spring.datasource.username=teller",
+                "spring.datasource.username=Teller",
                 "spring.datasource.hikari.maximum-pool-size=2",
                 "spring.sql.init.mode=always",
                 "spring.sql.init.schema-locations=classpath:bank/schema.sql"
@@ -219,7 +219,7 @@ public final class Existing {
 
     static class OwnContainer {
         private static final PostgreSQLContainer POSTGRES =
-                new BiplaneContainer("postgres:17").withInitScript("bank/schema.sql");
+                new BiplaneContainer("postgres:17").withUsername("admin").withInitScript("bank/schema.sql");
 
         @BeforeAll
         static void start() {

@@ -8,10 +8,10 @@ import io.biplane.sqlserver.pgwire.LoginRequest;
 import io.biplane.sqlserver.pgwire.message.ClientStream;
 import io.biplane.sqlserver.pgwire.message.MessageBody;
 import io.biplane.sqlserver.pgwire.message.ServerStream;
+import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.testbed.border.BorderInput;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -130,6 +130,10 @@ final class LoginGate implements Consumer<BorderInput> {
             for (String name = body.text(); !name.isEmpty(); name = body.text()) {
                 parameters.put(name, body.text());
             }
+            // A container's user is often named like this role, which cannot log in.
+            if (UserRecord.ADMIN.equalsIgnoreCase(parameters.get("user"))) {
+                parameters.put("user", UserRecord.ROOT);
+            }
             LoginRequest login = LoginParameters.read(parameters);
             String virtualCluster =
                     login.virtualCluster().isEmpty() ? ofPort : login.virtualCluster();
@@ -146,7 +150,7 @@ final class LoginGate implements Consumer<BorderInput> {
 
     /** A user who exists keeps the privileges from the set-up. Other errors fail the login too. */
     private synchronized void create(String virtualCluster, LoginRequest login) {
-        String user = PostgresKeywords.quoted(login.user().toLowerCase(Locale.ROOT));
+        String user = PostgresKeywords.quoted(login.user());
         for (List<String> statements : List.of(
                 List.of("CREATE DATABASE IF NOT EXISTS "
                         + PostgresKeywords.quoted(login.database())),

@@ -6,6 +6,7 @@ import io.biplane.sql.error.SqlState;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,7 +26,8 @@ public final class LoginParameters {
     /** Fails with 28000, 22023, 42601 and 0A000. */
     public static LoginRequest read(SortedMap<String, String> parameters) {
         TreeMap<String, String> settings = new TreeMap<>(parameters);
-        String user = taken(settings, "user");
+        // CockroachDB's user names are case-insensitive (docs: CREATE USER).
+        String user = taken(settings, "user").toLowerCase(Locale.ROOT);
         if (user.isEmpty()) {
             throw new SqlException(
                     SqlState.INVALID_AUTHORIZATION,
