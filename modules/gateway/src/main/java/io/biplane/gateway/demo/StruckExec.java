@@ -80,7 +80,7 @@ final class StruckExec implements Campaign.Test {
         if (!tally.findings().isEmpty()) {
             return OptionalInt.of(FINDING);
         }
-        if (tally.struckCount() > 0 || tally.isCutShort()) {
+        if (tally.isConclusive()) {
             return OptionalInt.of(0);
         }
         if (!strikes.point().isEmpty() && !tally.knownPoints().contains(strikes.point())) {

@@ -122,15 +122,20 @@ public final class Campaign {
         beganNanos = System.nanoTime();
         progress.accept(test.name() + ": two runs without faults");
         Repetition first = new Repetition(shared, null, null);
-        reference(test, first)
-                .flatMap(one -> reference(test, new Repetition(shared, first, null))
-                        .map(two -> new Baseline(one, two, rules)))
+        Optional<Observation> one = reference(test, first);
+        Optional<Observation> two = one.isEmpty() || first.sites().isEmpty()
+                ? one
+                : reference(test, new Repetition(shared, first, null));
+        two.map(second -> new Baseline(one.orElseThrow(), second, rules))
                 .ifPresent(baseline -> strike(test, first, baseline, reached));
         spentNanos += System.nanoTime() - beganNanos;
     }
 
     private Optional<Observation> reference(Test test, Repetition run) {
         TestEnding ending = test.repeat(run);
+        if (run.isFirstReference() && ending.kind() == TestEnding.Kind.PASSED) {
+            run.sites().forEach(site -> tally.reached(site, test.name()));
+        }
         if (isOver()) {
             return Optional.empty();
         }

@@ -9,6 +9,7 @@ import io.biplane.testbed.strike.StrikeRules;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -46,6 +47,7 @@ public final class Repetition {
     private volatile @Nullable ServedCluster cluster;
     private volatile @Nullable Recording recording;
     private volatile @Nullable Observation observation;
+    private List<String> sites = List.of();
     private long tookNanos;
     private int statementCount;
     private int commitCount;
@@ -141,6 +143,7 @@ public final class Repetition {
             return false;
         }
         hasWrittenLate = writtenNanos > returnedNanos;
+        sites = started.sites();
         statementCount = started.statementCount();
         commitCount = started.commitCount(shared.busyTables());
         observation = started.finish(isQuiet ? quietNanos : SETTLE_NANOS);
@@ -171,6 +174,11 @@ public final class Repetition {
                         && started != null
                         && served.call(started::statementCount)
                                 > 2L * first.statementCount + HANG_STATEMENTS;
+    }
+
+    /** The names of those that it has reached, once it has ended. */
+    List<String> sites() {
+        return sites;
     }
 
     /** Empty if the test did not begin. */

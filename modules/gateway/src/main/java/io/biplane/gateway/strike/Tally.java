@@ -75,6 +75,11 @@ public final class Tally {
         return !cut.isEmpty();
     }
 
+    /** Whether something was struck, or would have been with more time. */
+    public synchronized boolean isConclusive() {
+        return struckCount() > 0 || isCutShort() && !sites.isEmpty();
+    }
+
     public synchronized long struckCount() {
         return byTest.values().stream().mapToLong(Coverage::struckCount).sum();
     }
@@ -129,9 +134,12 @@ public final class Tally {
                     + " whose writes are all rolled back");
         }
         if (isCutShort()) {
-            lines.add(cut + "; left: " + Counted.of(left.size(), "site") + " without a strike, and "
-                    + Counted.of(pointCount - outcomes.size(), "point")
-                    + " of the tests that were begun");
+            int begun = pointCount - outcomes.size();
+            lines.add(cut + "; left: " + Counted.of(left.size(), "site") + " without a strike"
+                    + (begun == 0
+                            ? ""
+                            : ", and " + Counted.of(begun, "point")
+                                    + " of the tests that were begun"));
         }
         addSome(lines, skipped.stream(), linesMax);
         addSome(

@@ -162,7 +162,7 @@ final class SuiteResult {
             throw new AssertionFailedError(
                     String.join("\n", findings) + "\n" + summary + "\n", failure);
         }
-        if (tally.struckCount() > 0 || tally.isCutShort()) {
+        if (tally.isConclusive()) {
             return;
         }
         String point = suite.settings.point();
