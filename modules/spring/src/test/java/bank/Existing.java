@@ -218,8 +218,9 @@ public final class Existing {
     }
 
     static class OwnContainer {
-        private static final PostgreSQLContainer POSTGRES =
-                new BiplaneContainer("postgres:17").withUsername("admin").withInitScript("bank/schema.sql");
+        private static final PostgreSQLContainer POSTGRES = new BiplaneContainer("postgres:17")
+                .withUsername("admin")
+                .withInitScript("bank/schema.sql");
 
         @BeforeAll
         static void start() {

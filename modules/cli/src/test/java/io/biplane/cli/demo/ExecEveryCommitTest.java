@@ -106,7 +106,10 @@ class ExecEveryCommitTest {
                         "-c",
                         "psql -q \"$DATABASE_URL\" -c 'DELETE FROM accounts'"))
                 .isZero();
-        assertThat(session.err()).contains("the budget has ended; left: 1 site without a strike\n", "not struck: accounts-");
+        assertThat(session.err())
+                .contains(
+                        "the budget has ended; left: 1 site without a strike\n",
+                        "not struck: accounts-");
         assertThat(exec("--budget", "1ms", "--", "sh", "-c", "psql -q \"$DATABASE_URL\" -c ''"))
                 .isEqualTo(3);
     }
