@@ -9,7 +9,9 @@ import io.biplane.scenario.timeline.VerbFacts.Role;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The verbs of the timeline and their keys, as their records declare them. */
@@ -35,6 +37,12 @@ public final class VerbKeys {
                             ORDER.contains(verb.word()) ? ORDER.indexOf(verb.word()) : ORDER.size())
                     .thenComparing(VerbShape::word))
             .toList();
+
+    private static final Map<String, VerbShape> BY_WORD = new TreeMap<>();
+
+    static {
+        VERBS.forEach(verb -> BY_WORD.put(verb.word(), verb));
+    }
 
     /** What somebody does to a cluster that is well, in the order of the reference. */
     public static final List<VerbShape> OPERATIONS =
@@ -69,9 +77,7 @@ public final class VerbKeys {
 
     /** The verb of a written step, if it has a known one. */
     public static Optional<VerbShape> of(Tree step) {
-        return step.keys().stream()
-                .flatMap(key -> VERBS.stream().filter(verb -> verb.word().equals(key)))
-                .findFirst();
+        return step.keys().stream().filter(BY_WORD::containsKey).findFirst().map(BY_WORD::get);
     }
 
     /** The verbs' words. */

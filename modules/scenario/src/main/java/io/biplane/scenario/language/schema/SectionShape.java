@@ -118,7 +118,12 @@ public record SectionShape(
     }
 
     private Optional<SchemaKey<?>> key(String keyName) {
-        return keys.stream().filter(key -> key.name().equals(keyName)).findFirst();
+        for (SchemaKey<?> key : keys) {
+            if (key.name().equals(keyName)) {
+                return Optional.of(key);
+            }
+        }
+        return Optional.empty();
     }
 
     private List<String> keyNames() {
