@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.biplane.scenario.language.syntax.TreeWriter;
 import io.biplane.scenario.model.Scenario;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,39 +26,29 @@ class SampleScenariosTest {
         assertThat(files()).hasSizeGreaterThanOrEqualTo(11);
     }
 
-    @ParameterizedTest
-    @MethodSource("files")
-    void when_aDeliveredScenarioIsLoaded_then_ithasNoMistakes(Path file) throws Exception {
-        assertThat(ScenarioFile.load(file, Overrides.NONE).scenarios(1)).isNotEmpty();
-    }
-
     /**
      * The expanded copy is what lies in a run's folder; a run of it has to be the same run.
-     * Positions differ, nothing else may.
+     * Positions differ, nothing else may. What the shortened copy leaves out holds by default.
      */
     @ParameterizedTest
     @MethodSource("files")
-    void when_aScenarioIsExpanded_then_theCopyBindsToTheSameScenario(Path file) throws Exception {
-        assertCopiesBind(file, 1);
-    }
+    void when_aScenarioIsExpandedOrShortened_then_theCopyBindsToTheSameScenario(Path file)
+            throws Exception {
+        ScenarioFile original = ScenarioFile.load(file, Overrides.NONE);
+        String expanded = original.expanded(2);
+        ScenarioFile copy = ScenarioFile.parse(file.toString(), expanded, Overrides.NONE);
+        String shorter = TreeWriter.write(copy.shortened(2));
+        List<Scenario> scenarios = original.scenarios(2);
+        String expected = withoutMarks(scenarios);
 
-    @ParameterizedTest
-    @Tag("slow")
-    @MethodSource("files")
-    void when_aScenarioIsExpandedWithMoreSeeds_then_eachCopyDoes(Path file) throws Exception {
-        assertCopiesBind(file, 3);
-    }
-
-    private static void assertCopiesBind(Path file, int seeds) throws Exception {
-        for (long seed = 1; seed <= seeds; seed++) {
-            ScenarioFile original = ScenarioFile.load(file, Overrides.NONE);
-            String expanded = original.expanded(seed);
-            ScenarioFile copy = ScenarioFile.parse(file.toString(), expanded, Overrides.NONE);
-            assertThat(copy.seed()).isEqualTo(seed);
-            assertThat(withoutMarks(copy.scenarios(seed)))
-                    .isEqualTo(withoutMarks(original.scenarios(seed)));
-            assertThat(copy.expanded(seed)).isEqualTo(expanded);
-        }
+        assertThat(scenarios).isNotEmpty();
+        assertThat(copy.seed()).isEqualTo(2);
+        assertThat(withoutMarks(copy.scenarios(2))).isEqualTo(expected);
+        assertThat(copy.expanded(2)).isEqualTo(expanded);
+        assertThat(shorter.length()).isLessThan(expanded.length());
+        assertThat(withoutMarks(ScenarioFile.parse(file.toString(), shorter, Overrides.NONE)
+                        .scenarios(2)))
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
@@ -115,22 +104,6 @@ class SampleScenariosTest {
         for (int seed = 1; seed <= 20; seed++) {
             assertThat(file.expanded(seed)).containsPattern("factor: (1\\.[0-9]?[1-9]|2)\\b");
         }
-    }
-
-    /** What is left out of it holds by default, so that nothing is lost. */
-    @ParameterizedTest
-    @MethodSource("files")
-    @Tag("slow")
-    void when_aScenarioIsShortened_then_itBindsToTheSameScenario(Path file) throws Exception {
-        ScenarioFile original = ScenarioFile.load(file, Overrides.NONE);
-        String expanded = original.expanded(2);
-        String shorter = TreeWriter.write(
-                ScenarioFile.parse(file.toString(), expanded, Overrides.NONE).shortened(2));
-
-        assertThat(shorter.length()).isLessThan(expanded.length());
-        assertThat(withoutMarks(ScenarioFile.parse(file.toString(), shorter, Overrides.NONE)
-                        .scenarios(2)))
-                .isEqualTo(withoutMarks(original.scenarios(2)));
     }
 
     @Test

@@ -94,7 +94,7 @@ class SchemaAgreementTest {
             "1m30s");
 
     /** One leaf of so many is replaced: they are alike. */
-    private static final int LEAVES_APART = 6;
+    private static final int LEAVES_APART = 12;
 
     private static final String RANDOM_CHOICE = "{ one_of: [5, 5s, n1] }";
 

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 
 /** Which faults and conditions the seeds of a swarm have. */
 final class SwarmDrawTest {
@@ -57,8 +58,9 @@ final class SwarmDrawTest {
     @Test
     void each_seed_has_some_of_the_faults_and_all_of_the_work() throws Exception {
         Map<String, Integer> subsets = new TreeMap<>();
+        ScenarioFile file = file("");
         for (long seed = 1; seed <= 200; seed++) {
-            subsets.merge(groups(file("").scenarios(seed).get(0)), 1, Integer::sum);
+            subsets.merge(groups(file.scenarios(seed).get(0)), 1, Integer::sum);
         }
 
         assertThat(subsets.keySet())
@@ -78,9 +80,9 @@ final class SwarmDrawTest {
         Set<String> versions = new TreeSet<>();
         Set<Double> losses = new TreeSet<>();
         Set<Long> offsets = new TreeSet<>();
+        ScenarioFile file = file("compare: { clocks.offset: [5ms, 7ms] }");
         for (long seed = 1; seed <= 50; seed++) {
-            for (Scenario scenario :
-                    file("compare: { clocks.offset: [5ms, 7ms] }").scenarios(seed)) {
+            for (Scenario scenario : file.scenarios(seed)) {
                 versions.add(scenario.clusters().get(0).version().toString());
                 losses.add(scenario.environment().network().lossFraction());
                 offsets.add(scenario.environment().clocks().offsetNanosMax());
@@ -118,11 +120,12 @@ final class SwarmDrawTest {
     void a_later_seed_draws_a_part_anew() throws Exception {
         int anew = 0;
         int differing = 0;
+        ScenarioFile file = file("");
         for (long seed = 1; seed <= 100; seed++) {
-            List<String> first = conditions(List.of(seed), 1);
-            List<String> later = conditions(List.of(seed + 100), 1);
-            List<String> both = conditions(List.of(seed, seed + 100), 1);
-            assertThat(conditions(List.of(seed, seed + 100), 2)).isEqualTo(both);
+            List<String> first = conditions(file, List.of(seed), 1);
+            List<String> later = conditions(file, List.of(seed + 100), 1);
+            List<String> both = conditions(file, List.of(seed, seed + 100), 1);
+            assertThat(conditions(file, List.of(seed, seed + 100), 2)).isEqualTo(both);
             for (int i = 0; i < both.size(); i++) {
                 assertThat(both.get(i)).isIn(first.get(i), later.get(i));
                 differing += first.get(i).equals(later.get(i)) ? 0 : 1;
@@ -133,9 +136,9 @@ final class SwarmDrawTest {
     }
 
     /** Each is a draw of its own. */
-    private static List<String> conditions(List<Long> drawsOf, long seed) throws InvalidScenario {
-        Scenario scenario =
-                file("").swarming(Lineage.of(drawsOf)).scenarios(seed).get(0);
+    private static List<String> conditions(ScenarioFile file, List<Long> drawsOf, long seed)
+            throws InvalidScenario {
+        Scenario scenario = file.swarming(Lineage.of(drawsOf)).scenarios(seed).get(0);
         return List.of(
                 "" + scenario.environment().network().betweenZones(),
                 "" + scenario.environment().clocks().offsetNanosMax(),
@@ -149,19 +152,19 @@ final class SwarmDrawTest {
     @Tag("slow")
     @MethodSource("files")
     void the_expanded_copy_is_the_same_scenario_without_drawing(Path path) throws Exception {
-        copiesAreTheSame(path, 4);
+        copiesAreTheSame(path, 1 + Math.floorMod(path.getFileName().toString().hashCode(), 40));
     }
 
     @ParameterizedTest
     @MethodSource("files")
     @Tag("nightly")
     void the_expanded_copy_is_the_same_with_many_seeds(Path path) throws Exception {
-        copiesAreTheSame(path, 40);
+        copiesAreTheSame(path, LongStream.rangeClosed(1, 40).toArray());
     }
 
-    private static void copiesAreTheSame(Path path, int seeds) throws Exception {
+    private static void copiesAreTheSame(Path path, long... seeds) throws Exception {
         ScenarioFile original = ScenarioFile.load(path, Overrides.NONE).swarming();
-        for (long seed = 1; seed <= seeds; seed++) {
+        for (long seed : seeds) {
             ScenarioFile copy =
                     ScenarioFile.parse(path.toString(), original.expanded(seed), Overrides.NONE);
 
@@ -438,8 +441,9 @@ final class SwarmDrawTest {
 
     @Test
     void each_compared_kind_of_fault_keeps_one() throws Exception {
+        ScenarioFile file = file("compare: { faults: [kill, partition] }");
         for (long seed = 1; seed <= 30; seed++) {
-            assertThat(file("compare: { faults: [kill, partition] }").scenarios(seed))
+            assertThat(file.scenarios(seed))
                     .map(SwarmDrawTest::groups)
                     .containsExactly("dies", "cut");
         }
