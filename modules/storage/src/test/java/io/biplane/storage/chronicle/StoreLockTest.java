@@ -57,12 +57,17 @@ class StoreLockTest {
     }
 
     /** Another JVM with this one's flags and class path, and what it says of each store. */
-    private List<String> inChild(List<String> stores, String... options) throws Exception {
+    private List<String> inChild(List<String> stores) throws Exception {
+        return inChild(Precompiled.CLASS_PATH, stores);
+    }
+
+    private List<String> inChild(String classPath, List<String> stores, String... options)
+            throws Exception {
         List<String> flags = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-Xmx256m"));
         flags.addAll(List.of(options));
         List<String> arguments = new ArrayList<>(List.of(directory.toString()));
         arguments.addAll(stores);
-        Process child = ChildJvm.of(StoreHolder.class, flags, arguments)
+        Process child = ChildJvm.of(classPath, StoreHolder.class, flags, arguments)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         children.add(child);
@@ -157,7 +162,8 @@ class StoreLockTest {
     void when_theLocaleIsTurkishOrArabic_then_storesAreMade(String language, String country)
             throws Exception {
         String[] locale = {"-Duser.language=" + language, "-Duser.country=" + country};
-        assertThat(inChild(STORES, locale)).containsExactly("open", "open", "open");
+        assertThat(inChild(ChildJvm.classPath(), STORES, locale))
+                .containsExactly("open", "open", "open");
         assertThat(Files.readString(directory.resolve("locale")))
                 .isEqualTo(language + "_" + country);
     }

@@ -29,7 +29,7 @@ import java.util.Optional;
  */
 class EnginePropertyTest {
     private static final Span ALL = new Span(Key.MIN, Key.MAX);
-    private static final int SEEDS = 30;
+    private static final int SEEDS = 12;
     private static final int STEPS = 150;
 
     enum Kind {

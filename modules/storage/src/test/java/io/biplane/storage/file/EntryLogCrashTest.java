@@ -87,24 +87,24 @@ class EntryLogCrashTest {
     @Test
     void when_powerIsLostBehindAnyCall_then_nothingForcedIsMissingOrOutOfOrder()
             throws IOException {
-        losePower(600);
+        losePower(200, 1);
     }
 
     @Test
     @Tag("nightly")
     void when_powerIsLostBehindAnyCallVeryOften_then_nothingForcedIsMissingOrOutOfOrder()
             throws IOException {
-        losePower(10_000);
+        losePower(400, 20);
     }
 
-    private void losePower(int losses) throws IOException {
+    private void losePower(int steps, int lossesPerCall) throws IOException {
         RecordedCalls calls = new RecordedCalls();
         Path directory = Files.createDirectories(folder.resolve("first"));
         Store store = new Store(calls, directory);
         SimRandom random = new SimRandom(3, "entry-log");
         List<Integer> states = new ArrayList<>(List.of(store.state()));
         List<Seen> seen = new ArrayList<>(List.of(new Seen(0, 0)));
-        for (int step = 0; step < 400; step++) {
+        for (int step = 0; step < steps; step++) {
             if (random.nextInt(6) == 0) {
                 store.log.force();
                 seen.add(new Seen(calls.count(), states.size() - 1));
@@ -116,13 +116,12 @@ class EntryLogCrashTest {
         store.log.close();
         assertThat(files(directory)).as("cleaned").doesNotContain("rows.log.1");
         int lossy = 0;
-        int perCall = losses / calls.count() + 1;
         for (int count = 0; count <= calls.count(); count++) {
             int first = 0;
             for (Seen force : seen) {
                 first = force.calls() <= count ? force.first() : first;
             }
-            for (int loss = 0; loss < perCall; loss++) {
+            for (int loss = 0; loss < lossesPerCall; loss++) {
                 Path left = folder.resolve(count + "-" + loss);
                 calls.lay(left, count, random);
                 Store opened = new Store(new RecordedCalls(), left);

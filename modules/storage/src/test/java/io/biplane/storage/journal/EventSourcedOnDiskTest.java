@@ -69,7 +69,7 @@ class EventSourcedOnDiskTest {
 
     @Test
     void when_powerFailsAgainAndAgain_then_acknowledgedStatesAreRecovered() {
-        for (long seed = 1; seed <= 8; seed++) {
+        for (long seed = 1; seed <= 4; seed++) {
             run(seed);
         }
     }

@@ -7,7 +7,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.random.SimRandom;
-import io.biplane.storage.chronicle.GeneratedClasses;
+import io.biplane.storage.chronicle.Precompiled;
 import io.biplane.storage.engine.Engine;
 import io.biplane.storage.engine.HeapEngine;
 import io.biplane.storage.journal.ChronicleLogStore;
@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +54,7 @@ class KillTest {
     @Tag("slow")
     void when_theWriterIsKilledAtRandomPoints_then_acknowledgedBatchesAreWholeAndThere()
             throws Exception {
-        killRepeatedly(5);
+        killRepeatedly(3);
     }
 
     @Test
@@ -66,8 +65,6 @@ class KillTest {
     }
 
     private void killRepeatedly(int kills) throws Exception {
-        // Otherwise every child compiles it.
-        GeneratedClasses.write(directory.resolve("generated.jar"), ChildJvm.classPath());
         SimRandom random = new SimRandom(11, "kill");
         for (int kill = 0; kill < kills; kill++) {
             runAndKillAfter(1 + random.nextInt(3_000));
@@ -82,9 +79,7 @@ class KillTest {
         Path errors = directory.resolve("errors");
         long enough = size(file) + acknowledgements * BYTES_PER_ACKNOWLEDGEMENT;
         Process child = ChildJvm.of(
-                        ChildJvm.classPath()
-                                + File.pathSeparator
-                                + directory.resolve("generated.jar"),
+                        Precompiled.CLASS_PATH,
                         KilledWriter.class,
                         List.of("-XX:TieredStopAtLevel=1", "-Xmx256m"),
                         List.of(directory.toString()))

@@ -158,7 +158,7 @@ class PowerLossTest {
     @Tag("slow")
     void when_powerIsLostBehindSomeCallsOfStoresInFiles_then_whatWasForcedIsThere()
             throws IOException {
-        losePowerOfFiles(5);
+        losePowerOfFiles(11);
     }
 
     @Test
