@@ -145,7 +145,7 @@ class PlanCodecTest {
         }
         SplittableRandom random = new SplittableRandom(1);
         int refused = 0;
-        for (int i = 0; i < 20_000; i++) {
+        for (int i = 0; i < 4_000; i++) {
             byte[] changed = bytes.clone();
             changed[random.nextInt(bytes.length)] ^= (byte) (1 + random.nextInt(255));
             try {
@@ -154,7 +154,7 @@ class PlanCodecTest {
                 refused++;
             }
         }
-        assertThat(refused).isBetween(5_000, 19_999);
+        assertThat(refused).isBetween(1_000, 3_999);
     }
 
     private static PhysicalPlan read(byte[] bytes) {

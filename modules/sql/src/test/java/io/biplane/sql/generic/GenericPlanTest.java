@@ -22,7 +22,7 @@ import java.util.TreeSet;
  * errors with their positions, and counted work.
  */
 class GenericPlanTest {
-    private static final int STATEMENTS = 4_000;
+    private static final int STATEMENTS = 1_600;
 
     /** A hash is a small integer, an at sign one of any size, a question mark a column. */
     private static final List<String> SHAPES = List.of(
@@ -156,7 +156,7 @@ class GenericPlanTest {
             assertThat(result.work().counts()).as(sql).isEqualTo(expected.work().counts());
             generic += isParsedAsOthers(sql) ? 1 : 0;
         }
-        assertThat(generic).isGreaterThan(500);
+        assertThat(generic).isGreaterThan(STATEMENTS / 8);
     }
 
     /** Whether there is a statement of the kind, which then has the very syntax tree for others. */

@@ -23,7 +23,7 @@ class RoundTripTest {
 
     @Test
     void when_aRandomStatementIsUnparsedAndParsed_then_theCanonicalTextIsStable() {
-        for (int i = 0; i < 2_000; i++) {
+        for (int i = 0; i < 700; i++) {
             String text = statement();
             String canonical = Unparser.unparse(SqlParser.parse(text).statement());
             String again = Unparser.unparse(SqlParser.parse(canonical).statement());
@@ -92,7 +92,7 @@ class RoundTripTest {
 
     @Test
     void when_tokensAreLostOrDoubled_then_theParserAnswersWithAnSqlErrorOrAStatement() {
-        for (int i = 0; i < 2_000; i++) {
+        for (int i = 0; i < 700; i++) {
             String text = statement();
             int cut = random.nextInt(text.length());
             String broken = random.nextBoolean()

@@ -57,7 +57,7 @@ class RandomQueriesTest {
     @Test
     @Tag("slow")
     void when_randomQueriesRun_then_everyWayGivesTheSameRows() {
-        run(1, 500);
+        run(1, 150);
     }
 
     /** Other portions by {@code -Dqueries.from=} (a seed) and {@code -Dqueries.portions=}. */

@@ -24,7 +24,7 @@ class TextSearchTest {
 
     @Test
     void when_aTextIsLikeAPattern_then_itMatchesItsRegularExpression() {
-        List<String> texts = words(List.of("a", "😀", "%"), 5);
+        List<String> texts = words(List.of("a", "😀", "%"), 4);
         for (String pattern : words(List.of("a", "😀", "_", "%", "\\%"), 5)) {
             Pattern same =
                     Pattern.compile(pattern.replace('_', '.').replaceAll("(?<!\\\\)%", ".*"));

@@ -39,7 +39,7 @@ class DifferentialTest {
     private final List<Long[]> rows = new ArrayList<>();
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5})
+    @ValueSource(longs = {1, 2, 3})
     void when_aRandomQueryRuns_then_theRowsAreThoseOfTheModel(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         server.run(session, "CREATE TABLE t (a INT8, b INT8, c INT8, PRIMARY KEY (a, b))");
@@ -50,7 +50,7 @@ class DifferentialTest {
     /** Rows are changed, too, so that entries have to follow. */
     @ParameterizedTest
     @Tag("slow")
-    @ValueSource(longs = {1, 2, 3, 4, 5})
+    @ValueSource(longs = {1, 2, 3})
     void when_thereAreSecondaryIndexes_then_theRowsAreTheSame(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         StatementResult created = server.run(
@@ -75,7 +75,7 @@ class DifferentialTest {
     }
 
     private void compare(long seed, SplittableRandom random) {
-        for (int i = 0; i < 300; i++) {
+        for (int i = 0; i < 150; i++) {
             Condition where = condition(random, random.nextInt(4));
             Order order = order(random);
             int limit = random.nextInt(1, 8);

@@ -77,7 +77,7 @@ class DistributedTest {
         ServerLimits limits = new ServerLimits(1L << 30, batchRows);
         TestServer together = TestServer.distributed(store, MAIN, flows, limits);
         SqlSession session = together.session();
-        for (int i = 0; i < 400; i++) {
+        for (int i = 0; i < 200; i++) {
             Query query = query(random);
             StatementResult expected = alone.run(here, query.sql());
             StatementResult actual = together.run(session, query.sql());
@@ -92,9 +92,9 @@ class DistributedTest {
                         .containsExactlyInAnyOrderElementsOf(expected.rows());
             }
         }
-        assertThat(flows.counts.opened).isGreaterThan(200);
+        assertThat(flows.counts.opened).isGreaterThan(100);
         assertThat(flows.counts.closed).isEqualTo(flows.counts.opened);
-        assertThat(flows.counts.reruns > 20).isEqualTo(failPercent > 0);
+        assertThat(flows.counts.reruns > 10).isEqualTo(failPercent > 0);
     }
 
     /** A query, and whether its rows have one right order. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.sql.admin.TenantIdentity;
 import io.biplane.sql.ast.Expr;
-import io.biplane.sql.fixture.LogicTest;
 import io.biplane.sql.fixture.MemoryKv;
 import io.biplane.sql.fixture.TestServer;
 import io.biplane.sql.parse.SqlParser;
@@ -50,12 +49,7 @@ class DocumentationTest {
         examples().forEach(sql -> documented.add(kind(sql)));
         TreeSet<String> tested = new TreeSet<>();
         for (Path file : LogicFilesTest.files().toList()) {
-            boolean isSystem = file.getFileName().toString().startsWith("system_");
-            TenantIdentity tenant =
-                    isSystem ? TenantIdentity.SYSTEM : new TenantIdentity(3, "main");
-            LogicTest run = new LogicTest(TestServer.of(MemoryKv.immediate(), tenant));
-            run.run(file);
-            run.succeeded().forEach(sql -> tested.add(kind(sql)));
+            LogicFilesTest.plainRun(file).succeeded().forEach(sql -> tested.add(kind(sql)));
         }
         assertThat(documented).isEqualTo(tested);
     }

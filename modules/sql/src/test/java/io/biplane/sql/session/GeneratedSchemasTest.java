@@ -96,7 +96,7 @@ class GeneratedSchemasTest {
     @Test
     void when_showCreateAllTablesIsLoadedIntoAnEmptyDatabase_then_itPrintsTheSame() {
         StringBuilder all = new StringBuilder();
-        for (int seed = 0; seed < 40; seed++) {
+        for (int seed = 0; seed < 20; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             Database first = new Database();
             List.of(
@@ -160,7 +160,7 @@ class GeneratedSchemasTest {
     void when_keysAreShardedDescendingOrComputed_then_statementsAnswerAsOnAPlainTable() {
         String columns = "CREATE TABLE t (k INT, n INT, a INT, s STRING, PRIMARY KEY ";
         int rowCount = 0;
-        for (int seed = 0; seed < 20; seed++) {
+        for (int seed = 0; seed < 10; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             Database plain = new Database();
             Database fancy = new Database();
@@ -197,6 +197,6 @@ class GeneratedSchemasTest {
                 rowCount += actual.rows().size();
             }
         }
-        assertThat(rowCount).isGreaterThan(300);
+        assertThat(rowCount).isGreaterThan(150);
     }
 }

@@ -19,11 +19,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * The files under {@code src/test/resources/sql}, each over a ready store and over one that answers
- * late, two rows a page.
+ * The files under {@code src/test/resources/sql}, over a ready store and under harder conditions.
+ * Those have batches of 1, 2, 3 or 7 rows, so that every operator meets the end of one everywhere.
  */
 class LogicFilesTest {
     static final Path FOLDER = Path.of("src/test/resources/sql");
@@ -38,37 +41,40 @@ class LogicFilesTest {
         }
     }
 
+    /** RandomQueriesTest runs queries of the same generator in small batches and distributed. */
+    static Stream<Path> writtenFiles() throws IOException {
+        return files().filter(file -> !file.endsWith("postgresql_random.test"));
+    }
+
+    record Run(List<String> failures, Set<String> succeeded) {}
+
+    private static final Map<Path, Run> PLAIN_RUNS = new ConcurrentHashMap<>();
+
+    /** The file over a ready store. It runs once for all tests that ask. */
+    static Run plainRun(Path file) {
+        return PLAIN_RUNS.computeIfAbsent(file, _ -> {
+            LogicTest test = new LogicTest(TestServer.of(MemoryKv.immediate(), tenant(file)));
+            return new Run(test.run(file), test.succeeded());
+        });
+    }
+
     @ParameterizedTest
     @MethodSource("files")
     void when_statementsRun_then_resultsAreThoseOfTheFile(Path file) {
-        assertThat(run(file, MemoryKv.immediate())).isEmpty();
+        assertThat(plainRun(file).failures()).isEmpty();
     }
 
     @ParameterizedTest
     @MethodSource("files")
     @Tag("slow")
     void when_theStoreAnswersLateAndInSmallPages_then_resultsAreTheSame(Path file) {
-        assertThat(run(file, MemoryKv.paged(2))).isEmpty();
-    }
-
-    /** Batches of 1, 2, 3 and 7 rows, so that every operator meets the end of one everywhere. */
-    @ParameterizedTest
-    @Tag("slow")
-    @MethodSource("files")
-    void when_batchesAreSmall_then_resultsAreTheSame(Path file) {
-        for (int batchRows : new int[] {1, 2, 3, 7}) {
-            ServerLimits limits = new ServerLimits(1L << 30, batchRows);
-            MemoryKv store = MemoryKv.immediate();
-            assertThat(new LogicTest(TestServer.limited(store, tenant(file), limits)).run(file))
-                    .as("%d rows", batchRows)
-                    .isEmpty();
-        }
+        assertThat(run(file, MemoryKv.paged(2), batchRows(file, 0))).isEmpty();
     }
 
     /** Each statement that is a transaction of its own fails once, at its commit or before. */
     @ParameterizedTest
     @Tag("slow")
-    @MethodSource("files")
+    @MethodSource("writtenFiles")
     void when_everyStatementIsRestartedOnce_then_resultsAreTheSame(Path file) {
         String name = file.getFileName().toString();
         if (name.equals("session.test")) {
@@ -76,7 +82,7 @@ class LogicFilesTest {
             return;
         }
         MemoryKv store = MemoryKv.immediate().restarting();
-        assertThat(run(file, store)).isEmpty();
+        assertThat(run(file, store, batchRows(file, 1))).isEmpty();
         assertThat(store.restarts() > 0).isEqualTo(!name.endsWith("_admin.test"));
     }
 
@@ -87,12 +93,12 @@ class LogicFilesTest {
     /** Here and at the others batches are small, and every other time all statements restart. */
     @ParameterizedTest
     @Tag("slow")
-    @MethodSource("files")
+    @MethodSource("writtenFiles")
     void when_otherInstancesHelpAndSomeOfThemFail_then_resultsAreTheSame(Path file) {
         if (ABOUT_DISTRIBUTION.contains(file.getFileName().toString())) {
             return;
         }
-        for (int batchRows : new int[] {1, 2, 3, 7}) {
+        for (int batchRows : List.of(batchRows(file, 2), batchRows(file, 3))) {
             MemoryKv store = MemoryKv.paged(2);
             if (batchRows % 2 == 1) {
                 store.restarting();
@@ -112,8 +118,15 @@ class LogicFilesTest {
         }
     }
 
-    private static List<String> run(Path file, MemoryKv store) {
-        return new LogicTest(TestServer.of(store, tenant(file))).run(file);
+    /** A file has each size in one of its four runs. Of two in a row, one has failing helpers. */
+    private static int batchRows(Path file, int run) {
+        int first = file.getFileName().toString().hashCode();
+        return List.of(1, 2, 7, 3).get(Math.floorMod(first + run, 4));
+    }
+
+    private static List<String> run(Path file, MemoryKv store, int batchRows) {
+        ServerLimits limits = new ServerLimits(1L << 30, batchRows);
+        return new LogicTest(TestServer.limited(store, tenant(file), limits)).run(file);
     }
 
     private static TenantIdentity tenant(Path file) {
