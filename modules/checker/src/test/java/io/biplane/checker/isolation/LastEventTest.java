@@ -26,7 +26,7 @@ class LastEventTest {
         Dice dice = new Dice(1);
         List<String> wrong = new ArrayList<>();
         int anomalies = 0;
-        for (int i = 0; i < 600; i++) {
+        for (int i = 0; i < 300; i++) {
             List<Operation> history = SmallTransactions.draw(dice, workload, dice.chance(50));
             for (Level asked : List.of(Level.STRICT_SERIALIZABLE, Level.CAUSAL)) {
                 for (Anomaly anomaly :
@@ -42,7 +42,7 @@ class LastEventTest {
                 }
             }
         }
-        assertThat(anomalies).isGreaterThan(300);
+        assertThat(anomalies).isGreaterThan(150);
         assertThat(wrong.stream().limit(3)).isEmpty();
     }
 

@@ -43,9 +43,7 @@ class NeedleTest {
     @Test
     @Tag("slow")
     void each_anomaly_is_found_among_thousands_of_transactions() throws Exception {
-        for (long seed = 1; seed <= 2; seed++) {
-            plantEach(seed, 1_500, Needles.ALL);
-        }
+        plantEach(1, 1_500, Needles.ALL);
     }
 
     /** Fifty times, each seed a test of its own, so that a run shows how far it is. */

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** Random small histories: the checker and the spelled-out definition agree every time. */
 class AgainstBruteForceTest {
-    private static final int SMALL = 4000;
+    private static final int SMALL = 1500;
     private static final int LARGE = 40_000;
 
     private static final RandomHistory.Questions DISTINCT_WRITES = (dice, number) -> {

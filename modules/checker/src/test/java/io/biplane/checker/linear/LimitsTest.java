@@ -55,9 +55,9 @@ class LimitsTest {
     @Test
     void when_memory_runs_out_then_unknown_says_how_far() throws Exception {
         Verdict verdict = LinearizabilityChecker.check(
-                explosive(), new CounterModel(), new Limits(Long.MAX_VALUE, 4L << 20));
+                explosive(), new CounterModel(), new Limits(Long.MAX_VALUE, 1L << 20));
         assertThat(verdict.validity()).isEqualTo(Validity.UNKNOWN);
-        assertThat(verdict.summary()).contains("the limit of 4194304 bytes", "configurations");
+        assertThat(verdict.summary()).contains("the limit of 1048576 bytes", "configurations");
     }
 
     /**

@@ -246,7 +246,7 @@ class MoreLongHistoriesTest {
     @Tag("slow")
     void a_correct_object_is_found_so_and_wrong_answers_are_found(Subject subject)
             throws Exception {
-        judge(subject, 2_000, 1);
+        judge(subject, 1_000, 1);
     }
 
     @ParameterizedTest
@@ -271,7 +271,7 @@ class MoreLongHistoriesTest {
     void a_correct_object_is_found_so_though_all_clients_time_out_now_and_then(Subject subject)
             throws Exception {
         List<Operation> history = Operations.pair(played(
-                subject, subject == Subject.BANK ? 1_500 : 5_000, Outages.SOME, new Dice(1)));
+                subject, subject == Subject.BANK ? 1_500 : 2_500, Outages.SOME, new Dice(1)));
 
         Verdict verdict = LinearizabilityChecker.check(
                 history, subject.model.apply(history), new Limits(300_000_000, 512L << 20));

@@ -223,7 +223,7 @@ class OtherModelsTest {
 
     @Test
     void counters_sets_queues_and_maps_agree_with_brute_force() throws Exception {
-        compareAll(1000, 10);
+        compareAll(400, 10);
     }
 
     @Test

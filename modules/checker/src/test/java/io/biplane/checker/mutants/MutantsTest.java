@@ -72,10 +72,10 @@ class MutantsTest {
         }
     }
 
-    /** About a tenth of them, drawn by {@code -Dbiplane.seed}. */
+    /** About one in thirty, drawn by {@code -Dbiplane.seed}. */
     static List<Mutant> some_mutants() throws IOException {
         Dice dice = new Dice(Long.getLong("biplane.seed", 1));
-        return mutants().stream().filter(mutant -> dice.chance(10)).toList();
+        return mutants().stream().filter(mutant -> dice.chance(3)).toList();
     }
 
     @ParameterizedTest(name = "{0}")

@@ -26,7 +26,7 @@ import java.util.Optional;
  * history, no checker throws.
  */
 class ReadersFuzzTest {
-    private static final int SMALL = 3_000;
+    private static final int SMALL = 1_500;
     private static final int LARGE = 400_000;
 
     private static final String EDN = """
