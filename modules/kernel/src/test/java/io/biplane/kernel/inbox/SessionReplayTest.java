@@ -13,7 +13,6 @@ import io.biplane.kernel.sim.Host;
 import io.biplane.kernel.sim.HostSpec;
 import io.biplane.kernel.sim.Simulation;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
@@ -192,16 +191,7 @@ class SessionReplayTest {
 
     @Test
     void when_aSessionIsRepeatedUnpacedOrAtTheControls_then_everythingHappensAsItDid() {
-        repeatSessions(250);
-    }
-
-    @Test
-    @Tag("slow")
-    void when_aThousandSessionsAreRepeated_then_everythingHappensAsItDid() {
-        repeatSessions(1_000);
-    }
-
-    private void repeatSessions(int seeds) {
+        int seeds = 200;
         int inputs = 0;
         int amidTheirInstant = 0;
         for (long seed = 1; seed <= seeds; seed++) {

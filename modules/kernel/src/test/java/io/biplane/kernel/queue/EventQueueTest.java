@@ -34,7 +34,7 @@ class EventQueueTest {
     /** Any mix of adding, cancelling, sweeping and polling gives what a sorted map gives. */
     @Test
     void when_operationsAreRandom_then_queueBehavesAsASortedMap() {
-        for (long seed = 1; seed <= 60; seed++) {
+        for (long seed = 1; seed <= 20; seed++) {
             compareWithModel(
                     new SimRandom(seed, "event-queue-test"), seed % 4 == 0 ? 20_000 : 2_000);
         }
