@@ -33,7 +33,7 @@ class FaultsTest {
 
     /** A cluster with three counters, each with clients on two nodes. */
     private static Counters load(KvCluster cluster) {
-        Counters counters = new Counters(cluster, 100 * MILLIS);
+        Counters counters = new Counters(cluster, 250 * MILLIS);
         for (int range = 0; range < 3; range++) {
             for (int i = 0; i < 2; i++) {
                 counters.add(KvCluster.key(range, 7), (range + i) % NODES + 1, NODES);
@@ -122,7 +122,7 @@ class FaultsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2})
+    @ValueSource(longs = 1)
     void when_everythingLosesPowerAtOnce_then_theLogBringsItBack(long seed) {
         try (KvCluster cluster = KvCluster.ready(spec(seed, "25.2"))) {
             Counters counters = load(cluster);

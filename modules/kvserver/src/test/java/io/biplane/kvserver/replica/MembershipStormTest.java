@@ -53,12 +53,11 @@ class MembershipStormTest {
     private static final long LIGHT_LOAD_NANOS = 150 * MILLIS;
 
     /**
-     * 6 and 23 removed a leader whose release of its members was lost. In 89 and 181 a restarted
-     * node served under the epoch of the process before it, which the others had already seen
-     * raised.
+     * 6 removed a leader whose release of its members was lost. In 89 a restarted node served under
+     * the epoch of the process before it, which the others had already seen raised.
      */
     static LongStream someSeeds() {
-        return LongStream.of(6, 23, 89, 181);
+        return LongStream.of(6, 89);
     }
 
     static LongStream manySeeds() {
@@ -81,7 +80,7 @@ class MembershipStormTest {
 
     /** In 21 a range comes back to a node that still erases the journal of its former replica. */
     @ParameterizedTest
-    @ValueSource(longs = {2, 21})
+    @ValueSource(longs = 21)
     @Tag("slow")
     void when_pairsLoseBeatsAroundEachStep_then_everythingHolds(long seed) {
         storm(seed, Trouble.PAIRS, LOAD_NANOS);

@@ -88,7 +88,7 @@ class MovesTest {
         ClusterVersion active = ClusterVersion.parse(version);
         try (KvCluster cluster = KvCluster.ready(
                 KvCluster.Spec.of(5).ranges(20).version(active.year(), active.release()))) {
-            Counters counters = new Counters(cluster);
+            Counters counters = new Counters(cluster, 100 * MILLIS);
             counters.add(KEY, 1, 5);
             assertThat(cluster.status(2).remaining()).isGreaterThan(3);
             List<Store.DrainProgress> progress = cluster.drainPass(2, 5 * SECONDS);
@@ -143,7 +143,7 @@ class MovesTest {
     void when_aNodeIsDeadForLong_then_itsReplicasAreReplaced() {
         KvCluster.Spec spec = KvCluster.Spec.of(5).ranges(6).quickRepairs();
         try (KvCluster cluster = KvCluster.ready(spec).configure(Map.of())) {
-            Counters counters = new Counters(cluster);
+            Counters counters = new Counters(cluster, 100 * MILLIS);
             counters.add(KEY, 1, 2);
             cluster.run(SECONDS);
             cluster.host(4).powerOff();
@@ -332,7 +332,7 @@ class MovesTest {
                 }
             }
             int holder = cluster.leaseholder(safe).orElseThrow();
-            Counters counters = new Counters(cluster);
+            Counters counters = new Counters(cluster, 100 * MILLIS);
             Counters.Client client = counters.add(safe, holder, 1);
             cluster.run(2 * SECONDS);
             victims.forEach(victim -> cluster.host(victim).powerOff());
@@ -353,7 +353,7 @@ class MovesTest {
     @Test
     void when_theVersionIsFinalized_then_epochLeasesBecomeLeaderLeases() {
         try (KvCluster cluster = KvCluster.ready(KvCluster.Spec.of(3).version(25, 1))) {
-            Counters counters = new Counters(cluster);
+            Counters counters = new Counters(cluster, 100 * MILLIS);
             counters.add(KEY, 1, 3);
             cluster.run(SECONDS);
             RangeId range = cluster.rangeOf(KEY);

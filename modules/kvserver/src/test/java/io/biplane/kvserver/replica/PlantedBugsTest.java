@@ -73,7 +73,7 @@ class PlantedBugsTest {
         try (KvCluster cluster = KvCluster.ready(spec)) {
             Key key = KvCluster.key(0, 1);
             Key system = Keyspace.systemLocal("counter");
-            Counters counters = new Counters(cluster);
+            Counters counters = new Counters(cluster, 100 * MILLIS);
             for (int node = 1; node <= 3; node++) {
                 counters.add(key, node, 3);
                 counters.add(system, node, 3);

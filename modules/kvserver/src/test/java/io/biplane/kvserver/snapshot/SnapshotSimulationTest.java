@@ -93,7 +93,7 @@ class SnapshotSimulationTest {
     @Test
     void when_aReplicaIsAdded_then_itTakesWhatItsBytesTakeAtTheRateAndNobodyWaitsForIt() {
         try (KvCluster cluster = loaded()) {
-            Counters counters = new Counters(cluster);
+            Counters counters = new Counters(cluster, SECONDS / 5);
             Counters.Client client = counters.add(KEY, 1, 3);
             cluster.run(SECONDS);
             client.resetGap();
@@ -134,7 +134,7 @@ class SnapshotSimulationTest {
     @Test
     void when_theNewcomerIsCutOffForAMoment_then_theSnapshotGoesOn() {
         try (KvCluster cluster = loaded()) {
-            Counters counters = new Counters(cluster);
+            Counters counters = new Counters(cluster, SECONDS / 5);
             counters.add(KEY, 1, 3);
             addNewcomer(cluster);
             cluster.run(2 * SECONDS);
@@ -156,7 +156,7 @@ class SnapshotSimulationTest {
     @Tag("slow")
     void when_theNewcomerIsCutOffForLong_then_theSnapshotIsGivenUpAndMadeAgainLater() {
         try (KvCluster cluster = loaded()) {
-            Counters counters = new Counters(cluster);
+            Counters counters = new Counters(cluster, SECONDS / 5);
             counters.add(KEY, 1, 3);
             addNewcomer(cluster);
             cluster.run(2 * SECONDS);
@@ -176,7 +176,7 @@ class SnapshotSimulationTest {
     @Test
     void when_theNewcomerIsKilledAndComesBack_then_itGetsAnother() {
         try (KvCluster cluster = loaded()) {
-            Counters counters = new Counters(cluster);
+            Counters counters = new Counters(cluster, SECONDS / 5);
             counters.add(KEY, 1, 3);
             addNewcomer(cluster);
             cluster.run(2 * SECONDS);
@@ -197,7 +197,7 @@ class SnapshotSimulationTest {
     @Test
     void when_theSenderLosesPower_then_theNextLeaderSendsItsOwn() {
         try (KvCluster cluster = loaded()) {
-            Counters counters = new Counters(cluster);
+            Counters counters = new Counters(cluster, SECONDS / 5);
             counters.add(KEY, 1, 3);
             int sender = cluster.leaseholder(KEY).orElseThrow();
             addNewcomer(cluster);
@@ -218,7 +218,7 @@ class SnapshotSimulationTest {
     @Tag("slow")
     void when_everyTenthParcelIsLost_then_itStillArrives() {
         try (KvCluster cluster = loaded()) {
-            Counters counters = new Counters(cluster);
+            Counters counters = new Counters(cluster, SECONDS / 5);
             counters.add(KEY, 1, 3);
             int[] parcels = {0};
             cluster.sim

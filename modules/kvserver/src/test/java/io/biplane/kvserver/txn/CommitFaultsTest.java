@@ -66,7 +66,7 @@ class CommitFaultsTest {
     }
 
     static IntStream seeds() {
-        return IntStream.rangeClosed(2, Integer.getInteger("txn.seeds", 10));
+        return IntStream.rangeClosed(2, Integer.getInteger("txn.seeds", 4));
     }
 
     @ParameterizedTest

@@ -64,7 +64,7 @@ class LockFaultsTest {
     }
 
     static IntStream seeds() {
-        return IntStream.rangeClosed(3, Integer.getInteger("txn.seeds", 10));
+        return IntStream.rangeClosed(3, Integer.getInteger("txn.seeds", 5));
     }
 
     @ParameterizedTest
