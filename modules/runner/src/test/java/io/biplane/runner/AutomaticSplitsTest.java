@@ -4,24 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.runner.api.RunVerdict;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.runner.driven.Driver;
+import io.biplane.scenario.language.Overrides;
+import io.biplane.scenario.language.ScenarioFile;
 
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import java.nio.file.Path;
-
 /** Ranges split by size and load, and move by load. */
 final class AutomaticSplitsTest {
-    @TempDir
-    private Path folder;
+    private static void passes(String scenario) throws Exception {
+        ScenarioFile file = ScenarioFile.parse("test.yaml", scenario, Overrides.NONE);
+        VariantResult result = ScenarioRuns.driven(file, 1, Driver.TO_HORIZON);
 
-    private void passes(String scenario) throws Exception {
-        assertThat(ScenarioRuns.text(scenario, 1, folder).variants())
-                .isNotEmpty()
-                .extracting(VariantResult::verdict)
-                .containsOnly(RunVerdict.PASSED);
+        assertThat(result.verdict())
+                .as("%s", result.findings().thresholds())
+                .isEqualTo(RunVerdict.PASSED);
     }
 
     /** About 400 versions of 30 bytes or more. One row cannot be divided, however large it gets. */
@@ -58,7 +57,7 @@ final class AutomaticSplitsTest {
             throws Exception {
         passes("""
                 scenario: a warm range
-                horizon: 16s
+                horizon: 14s
                 clusters:
                   east:
                     nodes: 3
@@ -73,22 +72,25 @@ final class AutomaticSplitsTest {
                 """.formatted(settings, keys, splits));
     }
 
-    /** The splits leave six busy ranges on the same three of five nodes, with all leases on one. */
+    /**
+     * The splits leave six busy ranges on the same three of five nodes, with all leases on one. The
+     * first pass comes within 8 s, and a run ends 6 s after it has to have settled.
+     */
     @Tag("slow")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            kv.allocator.load_based_rebalancing: leases and replicas                                       | at least 4 | at least 1
-            kv.allocator.load_based_rebalancing: leases                                                    | at least 3 | 0
-            kv.allocator.load_based_rebalancing: "off"                                                     | 0          | 0
-            kv.allocator.store_cpu_rebalance_threshold: 10                                                 | 0          | 0
-            kv.allocator.load_based_rebalancing.objective: qps, kv.allocator.load_based_rebalancing: leases | at least 1 | 0
-            kv.allocator.load_based_rebalancing.objective: qps, kv.allocator.qps_rebalance_threshold: 10   | 0          | 0
+            kv.allocator.load_based_rebalancing: leases and replicas                                        | 32 | at least 4 | at least 1
+            kv.allocator.load_based_rebalancing: leases                                                     | 32 | at least 3 | 0
+            kv.allocator.load_based_rebalancing: "off"                                                      | 4  | 0          | 0
+            kv.allocator.store_cpu_rebalance_threshold: 10                                                  | 4  | 0          | 0
+            kv.allocator.load_based_rebalancing.objective: qps, kv.allocator.load_based_rebalancing: leases | 8  | at least 1 | 0
+            kv.allocator.load_based_rebalancing.objective: qps, kv.allocator.qps_rebalance_threshold: 10    | 4  | 0          | 0
             """)
-    void leases_and_then_replicas_spread_by_load(String settings, String leases, String snapshots)
-            throws Exception {
+    void leases_and_then_replicas_spread_by_load(
+            String settings, int settledSeconds, String leases, String snapshots) throws Exception {
         passes("""
                 scenario: one store has all the load
-                horizon: 40s
+                horizon: %ds
                 clusters:
                   east:
                     nodes: 5
@@ -106,10 +108,10 @@ final class AutomaticSplitsTest {
                   - { at: 400ms, split: { table: main.kv, key: 3000000000000000000 } }
                   - { at: 500ms, split: { table: main.kv, key: 6000000000000000000 } }
                   - { at: 1s, slow_cpu: { node: all_nodes, factor: 100 } }
-                  - { at: 32s, id: settled, mark: settled }
+                  - { at: %ds, id: settled, mark: settled }
                 expect:
                   overall: { lease_transferred: %s, snapshot_sent: %s, kv.errors: 0 }
                   after settled: { lease_transferred: 0, snapshot_sent: 0 }
-                """.formatted(settings, leases, snapshots));
+                """.formatted(settledSeconds + 6, settings, settledSeconds, leases, snapshots));
     }
 }

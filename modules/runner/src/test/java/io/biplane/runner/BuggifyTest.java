@@ -60,12 +60,15 @@ class BuggifyTest {
      */
     @Test
     @Tag("slow")
-    void every_point_fires_and_every_promise_holds() throws Exception {
+    void every_point_fires_every_promise_holds_and_a_run_repeats() throws Exception {
         Set<String> missing = Arrays.stream(BuggifyPoint.values())
                 .map(BuggifyPoint::word)
                 .collect(Collectors.toCollection(TreeSet::new));
         for (long seed = 1; seed <= 8 && !missing.isEmpty(); seed++) {
             VariantResult result = run(seed);
+            if (seed == 1) {
+                assertThat(run(seed).trace()).as("the same seed again").isEqualTo(result.trace());
+            }
             result.course().buggified().forEach((point, count) -> {
                 if (count > 0) {
                     missing.remove(point);
@@ -108,11 +111,6 @@ class BuggifyTest {
         assertThat(result.findings().thresholds())
                 .allMatch(bound -> bound.outcome() == Outcome.HELD);
         assertThat(result.findings().checks()).allMatch(check -> check.outcome() == Outcome.HELD);
-    }
-
-    @Test
-    void a_run_with_them_repeats() throws Exception {
-        assertThat(run(3).trace()).isEqualTo(run(3).trace());
     }
 
     /**

@@ -27,10 +27,10 @@ import java.util.Locale;
 class DamagedDisksTest {
     private static final String SCENARIO = """
             scenario: a disk that damages what it holds
-            horizon: 12s
+            horizon: 9s
             clusters: { e: { nodes: 3, storage: heap, virtual_clusters: { main: { ranges: 1 } } } }
             load:
-              kv: { workload: kv, clients: 8, rate: 200/s, read_percent: 30, keys: 200, timeout: 15s }
+              kv: { workload: kv, clients: 8, rate: 200/s, read_percent: 30, keys: 200, timeout: 15s, until: 7500ms }
             timeline:
               - { at: 1s, transfer_lease: { range: main.kv, to: n3 } }
               - { every: 10ms, between: [5s, 6s], damage_disk: { node: n3, store: %s, by: %s } }

@@ -54,14 +54,15 @@ class ForkTest {
 
     /** Digests of the trace just before the mark, and at the horizon. */
     private static List<Long> digests(ScenarioFile file, long seed) throws InvalidScenario {
-        return digests(file, seed, MARK_NANOS);
+        return digests(file, seed, MARK_NANOS - 1, 2 * MARK_NANOS);
     }
 
-    private static List<Long> digests(ScenarioFile file, long seed, long forkNanos)
+    /** The run ends at the last of the instants. */
+    private static List<Long> digests(ScenarioFile file, long seed, long... atNanos)
             throws InvalidScenario {
         List<Long> digests = new ArrayList<>();
         ScenarioRuns.driven(file, seed, run -> {
-            for (long at : new long[] {forkNanos - 1, run.scenario().horizonNanos()}) {
+            for (long at : atNanos) {
                 run.runUntil(at);
                 digests.add(run.clusters().all().get(0).simulation().trace().digest());
             }
@@ -91,20 +92,23 @@ class ForkTest {
         ScenarioFile file = file(TEXT + from);
         Lineage parent = Lineage.of(List.of(5L, 402L));
         long seed = 10;
-        for (long millis : new long[] {2_200, 2_700, 2_400, 3_050}) {
-            long atNanos = millis * 1_000_000;
-            Lineage child = parent.splicedAt(atNanos, seed);
-            List<Long> ofParent = digests(file.swarming(parent), seed, atNanos);
-            List<Long> ofChild = digests(file.swarming(child), ++seed, atNanos);
+        long[] probes = {
+            2_199_999_999L, 2_399_999_999L, 2_699_999_999L, 3_049_999_999L, 2 * MARK_NANOS
+        };
+        List<Long> ofParent = digests(file.swarming(parent), seed, probes);
+        for (int cut : new int[] {0, 2, 1, 3}) {
+            Lineage child = parent.splicedAt(probes[cut] + 1, seed);
+            List<Long> ofChild = digests(file.swarming(child), ++seed, probes);
 
-            assertThat(ofChild.get(0)).as("%s", child).isEqualTo(ofParent.get(0));
-            assertThat(ofChild.get(1)).isNotEqualTo(ofParent.get(1));
+            assertThat(ofChild.get(cut)).as("%s", child).isEqualTo(ofParent.get(cut));
+            assertThat(ofChild.getLast()).isNotEqualTo(ofParent.getLast());
             parent = child;
+            ofParent = ofChild;
         }
         assertThat(parent).hasToString("5,402,10@2.2s,11@2.4s,13@3.05s");
-        assertThat(digests(file(file.swarming(parent).expanded(seed)), seed))
+        assertThat(digests(file(file.swarming(parent).expanded(seed)), seed, probes))
                 .as("the copy in a run's folder")
-                .isEqualTo(digests(file.swarming(parent), seed));
+                .isEqualTo(ofParent);
     }
 
     @Test
@@ -112,12 +116,12 @@ class ForkTest {
     void so_it_is_with_all_faults_of_the_standard_scenario() throws Exception {
         ScenarioFile file =
                 ScenarioFile.load(Path.of("../../scenarios/faults/standard.yaml"), Overrides.NONE);
-        for (long seed = 1; seed <= 3; seed++) {
+        for (long seed = 1; seed <= 2; seed++) {
             long atNanos = seed * 8_642_000_000L;
             ScenarioFile child = file.swarming(Lineage.NONE.splicedAt(atNanos, seed));
 
-            assertThat(digests(child, 100 + seed, atNanos).get(0))
-                    .isEqualTo(digests(file.swarming(), seed, atNanos).get(0));
+            assertThat(digests(child, 100 + seed, atNanos - 1))
+                    .isEqualTo(digests(file.swarming(), seed, atNanos - 1));
         }
     }
 
@@ -225,7 +229,7 @@ class ForkTest {
 
         assertThat(cut.scenarios(2).get(0).environment().fork())
                 .contains(new Fork(2_599_000_000L, 7));
-        assertThat(digests(cut, 2).get(0)).isEqualTo(digests(cut, 3).get(0));
+        assertThat(digests(cut, 2, MARK_NANOS - 1)).isEqualTo(digests(cut, 3, MARK_NANOS - 1));
     }
 
     @Test

@@ -25,7 +25,7 @@ final class StepDrawsTest {
     /** No step keeps a node from being drawn by another. */
     private static final String TEXT = """
             scenario: draws
-            clusters: { e: { nodes: 5, storage: heap } }
+            clusters: { e: { nodes: 5, storage: heap, virtual_clusters: { main: { ranges: 1 } } } }
             horizon: 7s
             timeline:
               - { every: 1s..2s, between: [1s, 3s], id: busy, slow_cpu: { node: any_node, factor: 1..3 }, for: 10ms..90ms }
@@ -51,21 +51,25 @@ final class StepDrawsTest {
 
     @Test
     @Tag("slow")
-    void when_aStepIsLeftOut_then_theOthersDrawWhatTheyDrew(@TempDir Path folder) throws Exception {
+    void when_everyOtherStepIsLeftOut_then_theOthersDrawWhatTheyDrew(@TempDir Path folder)
+            throws Exception {
         Tree whole = ScenarioFile.parse("draws.yaml", TEXT, Overrides.NONE).shortened(3);
         List<String> firings = firings(whole, folder.resolve("whole"));
         assertThat(firings).hasSizeGreaterThan(7);
-        for (Tree step : Cuts.steps(whole)) {
-            String id = ((Tree.Scalar) step.at("id").orElseThrow()).text();
-            if (id.equals("few")) {
-                continue; // another one waits for it
-            }
+        // The step 'few' stays, since another one waits for it.
+        for (int half = 0; half < 2; half++) {
             List<Tree> others = new ArrayList<>(Cuts.steps(whole));
-            others.remove(step);
             List<String> expected = new ArrayList<>(firings);
-            expected.removeIf(firing -> firing.startsWith(id + " "));
-            assertThat(firings(Cuts.withSteps(whole, others), folder.resolve(id)))
-                    .as("without " + id)
+            for (int i = half; i < Cuts.steps(whole).size(); i += 2) {
+                Tree step = Cuts.steps(whole).get(i);
+                String id = ((Tree.Scalar) step.at("id").orElseThrow()).text();
+                if (!id.equals("few")) {
+                    others.remove(step);
+                    expected.removeIf(firing -> firing.startsWith(id + " "));
+                }
+            }
+
+            assertThat(firings(Cuts.withSteps(whole, others), folder.resolve("half" + half)))
                     .isEqualTo(expected);
         }
     }

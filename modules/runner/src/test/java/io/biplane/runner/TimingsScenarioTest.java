@@ -24,16 +24,16 @@ final class TimingsScenarioTest {
     void an_outage_lasts_as_long_as_the_lease_of_the_dead() throws Exception {
         RunResult result = ScenarioRuns.text("""
                 scenario: a leaseholder is killed, and leases are short or long
-                horizon: 25s
+                horizon: 13s
                 clusters:
                   east:
                     nodes: 3
                     version: "24.1"
                     storage: heap
                     virtual_clusters: { main: { ranges: 1 } }
-                load: { kv: { workload: kv, clients: 8, rate: 50/s, keys: 100 } }
+                load: { kv: { workload: kv, clients: 8, rate: 24/s, keys: 100 } }
                 timings: { raft_tick: 100ms }
-                timeline: [{ at: 10s, kill: leaseholder(main.kv), for: 12s }]
+                timeline: [{ at: 2s, kill: leaseholder(main.kv), for: 10s }]
                 compare: { timings.range_lease: [2s, 6s] }
                 expect:
                   always: [linearizable(kv)]

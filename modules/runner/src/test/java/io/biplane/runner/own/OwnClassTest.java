@@ -30,7 +30,7 @@ class OwnClassTest {
             scenario: counters
             horizon: 6s
             clusters: { sim: { nodes: 3, storage: heap, virtual_clusters: { main: { ranges: 1 } } } }
-            load: { counter: { workload: %s, clients: 6, rate: 80/s } }
+            load: { counter: { workload: %s, clients: 6, rate: 40/s } }
             timeline: [{ at: 2s, kill: leaseholder(main.counter) }]
             expect:
               always: [%s(counter)]
@@ -161,21 +161,17 @@ class OwnClassTest {
                 .orElseThrow();
     }
 
-    /**
-     * A node dies meanwhile: of the transactions it interrupts none counts twice and none is lost.
-     * Without ROLLBACK behind a refused statement the second check has nothing acknowledged.
-     */
     @Test
     void a_class_is_the_load_and_another_its_check() throws Exception {
         String lost = run(OneByOne.class, "");
-        String kept = run(Together.class, "");
+
         assertThat(lost).matches("Counted\\(counter\\) BROKEN [0-9]+ instead of .*");
-        assertThat(kept).matches("Counted\\(counter\\) HELD [0-9]+ acknowledged, .*");
         assertThat(run(OneByOne.class, "not "))
                 .startsWith("not Counted(counter) HELD failed, as expected: ");
     }
 
     /**
+     * A node dies meanwhile: of the transactions it interrupts none counts twice and none is lost.
      * All want the same row, so that many transactions are refused at their first try; what was
      * refused took no effect, or the second try would make the total too large.
      */
@@ -183,6 +179,7 @@ class OwnClassTest {
     void a_transaction_that_is_to_be_run_again_is_run_again() throws Exception {
         String once = run(Together.class, "");
         String again = run(Retried.class, "");
+        assertThat(once).matches("Counted\\(counter\\) HELD [0-9]+ acknowledged, .*");
         assertThat(again).matches("Counted\\(counter\\) HELD [0-9]+ acknowledged, .*");
         assertThat(acknowledged(again)).isGreaterThan(acknowledged(once));
     }
