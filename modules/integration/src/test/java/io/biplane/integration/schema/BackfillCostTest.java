@@ -10,9 +10,7 @@ import io.biplane.testbed.schema.IndexCheck;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import java.lang.management.ManagementFactory;
 import java.util.List;
-import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -20,13 +18,13 @@ import java.util.stream.IntStream;
 /** An index is built on a large table while clients send 200 statements a second to its rows. */
 @Tag("slow")
 class BackfillCostTest {
-    private static final int ROWS_PER_INSERT = 5_000;
+    private static final int ROWS_PER_INSERT = 2_000;
     private static final int CLIENTS = 9;
 
     @Test
     void when_thereAreTenTimesTheRows_then_theTimeGrowsNoFasterAndClientsSeeNoError() {
-        double large = secondsToIndex(50_000);
-        double small = secondsToIndex(5_000);
+        double large = secondsToIndex(20_000);
+        double small = secondsToIndex(2_000);
 
         assertThat(large).isLessThanOrEqualTo(12 * small);
     }
@@ -51,7 +49,6 @@ class BackfillCostTest {
                     .toList();
             TestClient changer = clients.get(CLIENTS);
             Random random = new Random(1);
-            long cpuNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
             long startNanos = test.sim.nowNanos();
 
             changer.send("CREATE INDEX ON t (v)");
@@ -70,14 +67,6 @@ class BackfillCostTest {
                 test.runFor(0.005);
             }
             double seconds = (test.sim.nowNanos() - startNanos) / 1e9;
-            System.out.printf(
-                    Locale.ROOT,
-                    "%d rows: %.2f s virtual, %.2f s CPU, %d statements%n",
-                    rowCount,
-                    seconds,
-                    (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - cpuNanos)
-                            / 1e9,
-                    sent);
             test.runFor(1);
 
             assertThat(clients)

@@ -59,18 +59,25 @@ class DescriptorLeasesTest {
     /** A row is renewed each 13 s for 40 s. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            DROP TABLE t                                              | 27 | 41
-            CREATE INDEX by_v ON t (v)                                | 27 | 42
-            BEGIN; DROP TABLE t; CREATE TABLE u (k INT8); COMMIT      | 27 | 41
-            CREATE TABLE u (k INT8)                                   |  0 |  1
-            BEGIN; CREATE TABLE u (k INT8); COMMIT                    |  0 |  1
-            BEGIN; DROP TABLE t; ROLLBACK                             |  0 |  1
+            DROP TABLE t                                         | 41
+            CREATE INDEX by_v ON t (v)                           | 42
+            BEGIN; DROP TABLE t; CREATE TABLE u (k INT8); COMMIT | 41
             """)
     void when_aNodeIsDead_then_whatReplacesADescriptorWaitsForItsLease(
-            String statements, double least, double most) {
+            String statements, double most) {
         test.cluster.node("n3").kill();
 
-        assertThat(seconds(changer, statements.split("; "))).isBetween(least, most);
+        assertThat(seconds(changer, statements.split("; "))).isBetween(27.0, most);
+    }
+
+    @Test
+    void when_aNodeIsDead_then_whatReplacesNoDescriptorDoesNotWait() {
+        test.cluster.node("n3").kill();
+
+        assertThat(seconds(changer, "CREATE TABLE u (k INT8)")).isLessThan(1);
+        assertThat(seconds(changer, "BEGIN", "CREATE TABLE w (k INT8)", "COMMIT"))
+                .isLessThan(1);
+        assertThat(seconds(changer, "BEGIN", "DROP TABLE t", "ROLLBACK")).isLessThan(1);
     }
 
     @Test
@@ -152,7 +159,9 @@ class DescriptorLeasesTest {
             assertThat(observer.execute("SELECT k FROM t").rows())
                     .as("stuck %d ms after COMMIT was sent", round)
                     .hasToString("[[2]]");
-            test.runFor(stuckSeconds);
+            if (round + 1 < rounds) {
+                test.runFor(stuckSeconds);
+            }
         }
     }
 

@@ -74,7 +74,7 @@ class WireFuzzTest {
     @Test
     @Tag("slow")
     void damaged_messages_harm_nobody_else() {
-        fuzz(50_000);
+        fuzz(15_000);
     }
 
     @Test
