@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -38,7 +39,7 @@ class StoryCausesTest {
                 virtual_clusters: { main: { ranges: 4 } }
             load:
               kv: { workload: kv, clients: 9, rate: 90/s, read_percent: 40, span_percent: 20, keys: 12, timeout: 15s }
-            horizon: 12s
+            horizon: %s
             timeline: [{ at: 2s, id: fault, %s }]
             """;
 
@@ -59,7 +60,8 @@ class StoryCausesTest {
 
     private RunResult run(String fault) throws Exception {
         if (!runs.containsKey(fault)) {
-            String text = SCENARIO.formatted(FAULTS.get(fault));
+            boolean isOutage = List.of("killed", "cut off", "no heartbeats").contains(fault);
+            String text = SCENARIO.formatted(isOutage ? "12s" : "6s", FAULTS.get(fault));
             runs.put(fault, Runs.of("causes.yaml", text, folder.resolve(fault)));
         }
         return runs.get(fault);
