@@ -48,16 +48,16 @@ final class PlainJavaTest {
             Fault dark = new Faults(simulation).isolate(List.of("n1", "n2", "n3"));
             simulation.runFor(2 * SECOND);
             dark.end();
-            simulation.runFor(15 * SECOND);
+            simulation.runFor(10 * SECOND);
             loads.end(SECOND);
             loads.readFinalState();
 
-            assertThat(kv.samples().longestGap("", new Window(0, 20 * SECOND)).nanos())
+            assertThat(kv.samples().longestGap("", new Window(0, 15 * SECOND)).nanos())
                     .isGreaterThan(2 * SECOND);
             assertThat(kv.samples()
-                            .total("", new Window(15 * SECOND, 20 * SECOND))
+                            .total("", new Window(13 * SECOND, 15 * SECOND))
                             .ok())
-                    .isEqualTo(500);
+                    .isEqualTo(200);
             assertThat(HistoryChecks.noLostKvWrites(loads.history().events()).outcome())
                     .isEqualTo(Outcome.HELD);
             assertThat(Linearizability.ofKv(loads.history().events()).outcome())

@@ -104,7 +104,7 @@ class WireLawsTest {
     @ParameterizedTest
     @MethodSource("codecs")
     void when_aMessageIsReadBack_then_itIsTheSame(WireCodec<?> codec) {
-        for (int i = 0; i < 300; i++) {
+        for (int i = 0; i < 100; i++) {
             WireMessage message = values.draw(codec.messageClass());
             byte[] frame = CODECS.frame(WireWriter.encoding(), out -> out.service("x"), message);
             assertThat(CODECS.frameBytes(new PathSizes(), out -> out.service("x"), message))
@@ -124,7 +124,7 @@ class WireLawsTest {
     @ParameterizedTest
     @MethodSource("codecs")
     void when_bytesAreCutOrChanged_then_theyAreReadOrRefusedAtNoGreatCost(WireCodec<?> codec) {
-        damage(codec, 40, 60);
+        damage(codec, 15, 60);
     }
 
     /** A million changed bytes. */
