@@ -46,7 +46,8 @@ class OnlineChangeTest {
     void when_rowsChangeMeanwhile_then_everyIndexHasTheRowsThatWereWritten(
             String key, String change, String possibleError, String indexed) {
         int changed = 0;
-        for (int seed = 0; seed < 10; seed++) {
+        // Some changes succeed only if the writer happens to remove the duplicate.
+        for (int seed = 0; seed < (changed > 0 ? 10 : 30); seed++) {
             run("CREATE TABLE t (x INT8 NOT NULL DEFAULT 0, k INT8 " + key + ", b INT8)");
             TreeMap<Long, Long> model = new TreeMap<>();
             for (long k = 0; k < KEYS; k += 2) {
