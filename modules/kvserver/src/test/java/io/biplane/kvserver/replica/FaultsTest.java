@@ -33,7 +33,11 @@ class FaultsTest {
 
     /** A cluster with three counters, each with clients on two nodes. */
     private static Counters load(KvCluster cluster) {
-        Counters counters = new Counters(cluster, 250 * MILLIS);
+        return load(cluster, 250 * MILLIS);
+    }
+
+    private static Counters load(KvCluster cluster, long pauseNanos) {
+        Counters counters = new Counters(cluster, pauseNanos);
         for (int range = 0; range < 3; range++) {
             for (int i = 0; i < 2; i++) {
                 counters.add(KvCluster.key(range, 7), (range + i) % NODES + 1, NODES);
@@ -125,7 +129,7 @@ class FaultsTest {
     @ValueSource(longs = 1)
     void when_everythingLosesPowerAtOnce_then_theLogBringsItBack(long seed) {
         try (KvCluster cluster = KvCluster.ready(spec(seed, "25.2"))) {
-            Counters counters = load(cluster);
+            Counters counters = load(cluster, 100 * MILLIS);
             cluster.run(5 * SECONDS);
             for (int i = 1; i <= NODES; i++) {
                 cluster.host(i).powerOff();
