@@ -110,6 +110,12 @@ class DeclaredTableSizeTest {
         assertThat(results.getFirst().error()).isEmpty();
     }
 
+    private static void awaitPadding(Span index) {
+        for (int i = 0; i < 100 && bytes(index) < 1e6; i++) {
+            test.runFor(0.25);
+        }
+    }
+
     /** Each node reads its share of the table, and writes its share of five replicas twice. */
     @Test
     @Order(1)
@@ -119,9 +125,7 @@ class DeclaredTableSizeTest {
         List<StatementResult> results = begin("CREATE INDEX ON d.t (n)");
         // Splitting and scattering the new ranges takes some seconds, whatever their size.
         test.runFor(3);
-        for (int i = 0; i < 100 && bytes(table().secondary().getFirst().span()) < 1e6; i++) {
-            test.runFor(0.25);
-        }
+        awaitPadding(table().secondary().getFirst().span());
         long startNanos = test.sim.nowNanos();
         await(results);
 
@@ -142,7 +146,12 @@ class DeclaredTableSizeTest {
     @Order(2)
     void when_aWorkingNodeDies_then_theIndexIsCompletedWithItsSize() {
         List<StatementResult> results = begin("CREATE UNIQUE INDEX ON d.t (n) WHERE id % 2 = 0");
-        test.runFor(9);
+        test.runFor(3);
+        awaitPadding(table().secondary().getLast().span());
+        // With these rows as its sample, the next attempt would make the index far smaller.
+        test.rows(
+                "main",
+                "UPDATE d.t SET s = repeat('x', 20000) WHERE crdb_region = 'r1' AND id = 1");
         assertThat(results).isEmpty();
 
         test.cluster.node("n2").kill();

@@ -55,10 +55,11 @@ public final class DistributedPass {
     private final Key prefix;
     private final SpanSet done = new SpanSet();
 
-    private boolean isResumed;
     private long bytesDone;
     private long bytesTotal;
     private long savedAtNanos;
+
+    /** Estimated once and saved, because the sampled rows can change between attempts. */
     private List<Double> relativeSizes = List.of();
 
     private record Piece(Span span, boolean hasPadding) {}
@@ -88,7 +89,7 @@ public final class DistributedPass {
         if (padding.isEmpty() && (!pass.isBackfill() || bytesTotal < LARGE_BYTES)) {
             return Promise.ready(false);
         }
-        readCursor();
+        boolean isResumed = readCursor();
         TreeMap<NodeId, ArrayDeque<Piece>> queues = new TreeMap<>();
         for (RangeInfo range : ranges) {
             for (Span span : done.missing(all.intersection(range.descriptor().span()))) {
@@ -96,7 +97,8 @@ public final class DistributedPass {
                         .add(new Piece(span, range.firstPadding().isPresent()));
             }
         }
-        return (pass.isBackfill() && !padding.isEmpty() ? prepare(padding) : Promise.done())
+        boolean needsRanges = pass.isBackfill() && !padding.isEmpty() && !isResumed;
+        return (needsRanges ? prepare(padding) : Promise.done())
                 .andThen(this::save)
                 .andThen(() -> JobNodes.find(context, BackfillService.NAME))
                 .flatMap(nodes -> Workers.forEach(
@@ -121,7 +123,7 @@ public final class DistributedPass {
                             .flatMap(copy -> padding.stream().map(copy::target))
                             .sorted()
                             .toList();
-                    return isResumed || starts.isEmpty()
+                    return starts.isEmpty()
                             ? Promise.done()
                             : job.sleep(ZONE_DELAY)
                                     .andThen(() -> context.ranges()
@@ -165,6 +167,7 @@ public final class DistributedPass {
         ByteWriter cursor = new ByteWriter(256).u8(CURSOR_FORMAT).varint(bytesDone);
         // Without the tenant's prefix, because a replicated job continues under another one.
         cursor.list(done.spans(), span -> writeKey(writeKey(cursor, span.start()), span.end()));
+        cursor.list(relativeSizes, size -> cursor.i64(Double.doubleToLongBits(size)));
         double share = Math.min(1, bytesDone / Math.max(1.0, bytesTotal));
         ChangeHost.Progress phase = pass.progress();
         return host.step(
@@ -188,14 +191,17 @@ public final class DistributedPass {
         return in.bool() ? prefix.append(in.varBytes()) : prefix.prefixEnd();
     }
 
-    private void readCursor() {
+    /** Returns whether an earlier attempt has saved one. */
+    private boolean readCursor() {
         byte[] cursor = host.cursor();
-        isResumed = cursor.length > 0 && cursor[0] == CURSOR_FORMAT;
+        boolean isResumed = cursor.length > 0 && cursor[0] == CURSOR_FORMAT;
         if (isResumed) {
             ByteReader in = new ByteReader(cursor);
             in.version(CURSOR_FORMAT);
             bytesDone = in.varint();
             in.list(() -> new Span(readKey(in), readKey(in))).forEach(done::add);
+            relativeSizes = in.list(() -> Double.longBitsToDouble(in.i64()));
         }
+        return isResumed;
     }
 }
