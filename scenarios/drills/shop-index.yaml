@@ -2,7 +2,7 @@
 scenario: the shop adds an index
 description: >-
   How long does an index backfill take? Each node reads its share of the table, and writes its share of the index. Here the orders have
-  4 GB; docs/drills.md has the command for 2 TB.
+  1 GB; docs/drills.md has the command for 2 TB.
 
 clusters:
   world:
@@ -10,7 +10,7 @@ clusters:
     regions: [east, west, eu]
     storage: heap
     virtual_clusters:
-      main: { data: { shop.orders: 4GB } }
+      main: { data: { shop.orders: 1GB } }
 
 disk: { bandwidth: 1000MiB/s, iops: 16000 }
 
