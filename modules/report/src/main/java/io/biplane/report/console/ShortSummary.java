@@ -264,8 +264,8 @@ public final class ShortSummary {
         List<String> texts = Account.of(result).stream()
                 .flatMap(account -> account.expectations().stream()
                         .filter(one -> one.threshold().isPresent() && one.outcome() == Outcome.HELD)
-                        .map(one -> style.plain(one.name() + account.label(" with ", "") + " (was "
-                                + one.detail() + ")")))
+                        .map(one -> style.plain(
+                                withVariant(one.name(), account) + " (was " + one.detail() + ")")))
                 .toList();
         List<String> lines = new ArrayList<>();
         for (String text : texts.size() > PASSED_THRESHOLDS_MAX ? List.<String>of() : texts) {
@@ -275,6 +275,12 @@ public final class ShortSummary {
             lines.add(fits ? lines.removeLast() + "; " + text : text);
         }
         return lines.stream().map(line -> signed(Outcome.HELD, line)).toList();
+    }
+
+    /** A threshold that is written for one variant names it already. */
+    private static String withVariant(String threshold, Account account) {
+        String variant = account.label(" with ", "");
+        return threshold.endsWith(variant) ? threshold : threshold + variant;
     }
 
     private List<String> signed(Outcome outcome, String text) {
