@@ -123,7 +123,9 @@ final class SwarmRunner {
             Swarm made = driver.results();
             made = made.with(repeated(plan, made.runs(), folder), made.ending());
             journal.addDiverged(made.runs());
-            Swarm swarm = floors.isPresent() ? made.with(canaries().of(made)) : made;
+            Swarm swarm = floors.filter(Floors::canaries).isPresent()
+                    ? made.with(canaries().of(made))
+                    : made;
             boolean isLate = isPast(until);
             List<String> missed = missed(swarm, floors, flags.isGate() ? isLate : isCut);
             if (flags.isGate()) {
