@@ -107,10 +107,11 @@ class GoldenRunsCoverageTest {
 
     @Test
     void when_aMeasureExists_then_itIsSeenHeldAndBroken() {
-        assertCovered(
-                "measure/",
-                Arrays.stream(LoadMetric.values()).map(LoadMetric::word),
-                (word, file) -> isHeldAndBroken(file, "[a-z]+(\\.[a-z]+)?\\." + word + " "));
+        // Measures of one load share a run.
+        assertThat(LoadMetric.values())
+                .allMatch(metric -> filesIn("measure/")
+                        .anyMatch(file -> isHeldAndBroken(
+                                file, "[a-z]+(\\.[a-z]+)?\\." + metric.word() + " ")));
         assertCovered(
                 "measure/",
                 Stream.of(
