@@ -16,10 +16,15 @@ final class DeliveredFiles {
 
     /** All of them, or those whose paths start with a prefix in {@code -Dscenarios.only=a,b}. */
     static List<Path> all() throws IOException {
+        return startingWith(List.of(System.getProperty("scenarios.only", "").split(",")));
+    }
+
+    /** Those whose paths start with one of the prefixes, each of which must match a file. */
+    static List<Path> startingWith(List<String> prefixes) throws IOException {
         try (Stream<Path> walk = Files.walk(SCENARIOS)) {
             List<Path> files =
                     walk.filter(path -> path.toString().endsWith(".yaml")).toList();
-            return Stream.of(System.getProperty("scenarios.only", "").split(","))
+            return prefixes.stream()
                     .flatMap(prefix -> withPrefix(files, prefix).stream())
                     .distinct()
                     .sorted()

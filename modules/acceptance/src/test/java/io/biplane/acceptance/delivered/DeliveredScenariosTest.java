@@ -26,10 +26,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 
 /**
- * The bundled scenarios pass, and a second process repeats a tenth of them byte for byte, reports
+ * The bundled scenarios pass, and a second process repeats some of them byte for byte, reports
  * included. The second process decodes every message between hosts from its bytes.
  *
  * <p>{@code -Dbiplane.seeds=N} runs all with seeds 1 to N, and {@code -Dbiplane.repeat=all} repeats
@@ -37,7 +36,19 @@ import java.util.stream.IntStream;
  */
 @Tag("slow")
 final class DeliveredScenariosTest {
-    private static final int REPEATED_ONE_IN = 10;
+    /** A short scenario of each area. The second process starts cold, so each event costs more. */
+    private static final List<String> REPEATED = List.of(
+            "backup/coordinator-killed.yaml",
+            "faults/standard.yaml",
+            "faults/throttled-snapshots.yaml",
+            "operations/schema-change.yaml",
+            "operations/system-rolled-back.yaml",
+            "outages/queueing-hidden.yaml",
+            "pgbench/sums.yaml",
+            "regions/global-table.yaml",
+            "replication/random-faults.yaml",
+            "transactions/deadlock.yaml");
+
     private static final int SEEDS = Integer.getInteger("biplane.seeds", 1);
     /** For few runs the second compiler costs more than it saves. */
     private static final List<String> FEW_RUNS =
@@ -82,11 +93,12 @@ final class DeliveredScenariosTest {
         second.onExit().thenRun(() -> THREADS.setCorePoolSize(2));
     }
 
-    private static List<Path> everyTenth() throws IOException {
+    /** The first file is among them, so that any selection repeats one. */
+    private static List<Path> someFiles() throws IOException {
         List<Path> files = files();
-        return IntStream.range(0, files.size())
-                .filter(index -> index % REPEATED_ONE_IN == 0)
-                .mapToObj(files::get)
+        List<Path> named = DeliveredFiles.startingWith(REPEATED);
+        return files.stream()
+                .filter(file -> named.contains(file) || file.equals(files.getFirst()))
                 .toList();
     }
 
@@ -94,7 +106,7 @@ final class DeliveredScenariosTest {
         List<String> arguments = new ArrayList<>();
         arguments.add(folder.resolve("second").toString());
         arguments.add(String.valueOf(SEEDS));
-        repeated = REPEATS_ALL ? files() : everyTenth();
+        repeated = REPEATS_ALL ? files() : someFiles();
         repeated.forEach(file -> arguments.add(file.toString()));
         printed = folder.resolve("second.txt");
         second = ChildJvm.of(FingerprintPrinter.class, FEW_RUNS, arguments)
