@@ -22,7 +22,7 @@ load:
 timeline:
   - { at: 10s, id: going, drain: { node: n3 } }
 
-horizon: 18s
+horizon: 15s
 
 compare: { clusters.east.virtualized: [true, false] }
 

@@ -24,7 +24,8 @@ timeline:
     id: leave
     decommission: n2
 
-horizon: 180s
+horizon: auto
+max_horizon: 180s
 
 expect:
   always: [raft_safety, single_leaseholder, tenant_isolation, no_lost_writes(kv)]

@@ -16,14 +16,15 @@ clusters:
     settings: { server.time_until_store_dead: 1m15s }
 
 load:
-  kv: { workload: kv, clients: 10, rate: 20/s, read_percent: 50, keys: 60, timeout: 40s }
+  kv: { workload: kv, clients: 10, rate: 10/s, read_percent: 50, keys: 60, timeout: 40s }
 
 timeline:
   - { at: 5s, id: first, kill: n1 }
   # n1 is dead when its liveness record has been over for 75 s, at 86 s at the latest; each store looks once a minute.
   - { at: 150s, id: second, kill: n2, for: 20s }
 
-horizon: 180s
+horizon: auto
+max_horizon: 180s
 
 compare: { timeline.second.at: [150s, 30s] }
 

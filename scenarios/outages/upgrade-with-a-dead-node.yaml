@@ -24,7 +24,8 @@ timeline:
   - { after: too-early, id: out, decommission: n6 }
   - { after: out, wait: 2s, id: done, finalize: { virtual_cluster: system, version: "24.2" } }
 
-horizon: 200s
+horizon: auto
+max_horizon: 200s
 
 lockstep: true
 

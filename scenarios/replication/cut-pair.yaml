@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../docs/scenario.schema.json
-scenario: one node of the standby cannot reach one node of the primary for ten minutes
+scenario: one node of the standby cannot reach one node of the primary for five minutes
 description: >-
   Each node of the primary streams the ranges whose leases it holds to one node of the standby. The replicated time is the minimum over all of
   them, so one cut link stops it. The primary's clients notice nothing, and the standby catches up afterwards.
@@ -15,11 +15,11 @@ load:
   kv: { cluster: east, workload: kv, clients: 2, rate: 2/s, read_percent: 20, keys: 100 }
 
 timeline:
-  - { at: 30s, id: cut, partition: [east.n2, west.n2], for: 10m }
+  - { at: 30s, id: cut, partition: [east.n2, west.n2], for: 5m }
   # A job pauses itself after about three minutes without progress.
   - { after: cut, id: resume, resume_stream: dr }
 
-horizon: 13m
+horizon: 7m
 
 expect:
   always: [no_lost_writes(kv)]

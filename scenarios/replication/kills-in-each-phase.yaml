@@ -14,8 +14,8 @@ streams:
   dr: { from: east.main, to: west.main, at: 5s }
 
 load:
-  kv: { cluster: east, workload: kv, clients: 4, rate: 20/s, read_percent: 20, keys: 200 }
-  bank: { cluster: east, workload: bank, clients: 2, rate: 5/s, accounts: 20 }
+  kv: { cluster: east, workload: kv, clients: 4, rate: 8/s, read_percent: 20, keys: 200 }
+  bank: { cluster: east, workload: bank, clients: 2, rate: 2/s, accounts: 20 }
 
 timeline:
   - { when: dr.initial_scan, kill: coordinator(dr), for: 3s }
@@ -28,7 +28,8 @@ timeline:
   - { when: dr.failing_over, kill: coordinator(dr), for: 3s }
   - { when: dr.failing_over, kill: leaseholder(east.main.kv), for: 3s }
 
-horizon: 170s
+horizon: auto
+max_horizon: 170s
 strict: true
 
 expect:

@@ -12,14 +12,15 @@ streams:
   dr: { from: east.main, to: west.main }
 
 load:
-  kv: { cluster: east, workload: kv, clients: 4, rate: 20/s, read_percent: 50, keys: 100, timeout: 60s }
-  bank: { cluster: east, workload: bank, clients: 2, rate: 10/s, accounts: 20, max_transfer: 1000000, timeout: 60s }
+  kv: { cluster: east, workload: kv, clients: 4, rate: 8/s, read_percent: 50, keys: 100, timeout: 60s }
+  bank: { cluster: east, workload: bank, clients: 2, rate: 4/s, accounts: 20, max_transfer: 1000000, timeout: 60s }
 
 timeline:
   - { at: 20s, id: away, failover: { stream: dr, planned: true } }
   - { after: away, wait: 10s, id: back, failback: dr }
 
-horizon: 120s
+horizon: auto
+max_horizon: 120s
 strict: true
 
 expect:

@@ -20,7 +20,8 @@ timeline:
   - { every: 12s..25s, between: [5s, 70s], kill: any_node, for: 1s..4s }
   - { every: 12s..25s, between: [9s, 70s], pause: any_node, for: 1s..5s }
   - { every: 12s..25s, between: [10s, 70s], partition: [east.any_node, west.any_node], for: 1s..6s }
-horizon: 115s
+horizon: auto
+max_horizon: 115s
 expect:
   always: [linearizable(kv), no_lost_writes(kv), no_lost_writes(bank), bank_total(bank), serializable(lists), linearizable(lists), indexes_equal]
   overall: { dr.lost_writes: 0 }
