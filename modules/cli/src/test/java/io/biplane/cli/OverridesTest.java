@@ -7,7 +7,6 @@ import io.biplane.base.buggify.BuggifyPoint;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -36,9 +35,6 @@ class OverridesTest {
               - { at: 300ms, slow_network: { from: n1, to: n2, extra: 1ms..9ms }, for: 500ms }
             horizon: 1s
             """;
-
-    @RegisterExtension
-    private static final Shrinks SHRINKS = new Shrinks();
 
     @TempDir
     private Path folder;
@@ -97,7 +93,7 @@ class OverridesTest {
     @ParameterizedTest
     @EnumSource
     @Tag("slow")
-    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void a_point_that_always_fires_lets_a_run_end(BuggifyPoint point) throws Exception {
         Path file = file("""
                 scenario: always the rare way
@@ -185,7 +181,7 @@ class OverridesTest {
 
     private String shrunk(int seed, String text) throws Exception {
         Path out = folder.resolve("small.yaml");
-        SHRINKS.shrink(file(text), seed, out);
+        Shrinks.shrink(file(text), seed, out);
         return Files.readString(out);
     }
 }

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
- * One command line in an environment of its own: a clock that stands still, and streams that are
- * kept.
+ * One command line in an environment of its own: a clock that stands still, streams that are kept,
+ * and {@linkplain InProcessChild children that run in this JVM}.
  */
 public final class Session {
     private InputStream in = InputStream.nullInputStream();
@@ -30,6 +30,17 @@ public final class Session {
     private final Interruption interruption = new Interruption();
     private LongSupplier clock = () -> 0L;
     private ScenarioEngine engine = ScenarioEngine.installed().orElseThrow();
+    private CliEnvironment.Children children = InProcessChild::run;
+
+    /** For tests whose subject is the second process. Each JVM costs over 10 s of CPU time. */
+    public Session withRealChildren() {
+        return withChildren(ProcessBuilder::start);
+    }
+
+    Session withChildren(CliEnvironment.Children newChildren) {
+        children = newChildren;
+        return this;
+    }
 
     public Session with(String variable, String value) {
         environment.put(variable, value);
@@ -77,7 +88,8 @@ public final class Session {
                 () -> Instant.parse("2026-11-23T10:00:00Z"),
                 clock,
                 () -> engine,
-                new Timings(clock, () -> 100));
+                new Timings(clock, () -> 100),
+                children);
     }
 
     /** Words that begin with {@code ./} are paths in a folder. */

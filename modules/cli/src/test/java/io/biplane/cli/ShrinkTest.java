@@ -10,7 +10,6 @@ import io.biplane.testkit.Golden;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -42,9 +41,6 @@ class ShrinkTest {
               overall: { kv.unavailable: < 2s, kv.p50: < 100ms }
             """;
 
-    @RegisterExtension
-    private static final Shrinks SHRINKS = new Shrinks();
-
     @TempDir
     private Path folder;
 
@@ -57,7 +53,7 @@ class ShrinkTest {
     @Tag("slow")
     void a_failing_run_shrinks_to_the_fault_that_matters() throws Exception {
         Path out = folder.resolve("small.yaml");
-        Session session = new Session();
+        Session session = new Session().withRealChildren();
 
         int code = session.run("shrink", file().toString(), "--seed", "1", "--out", out.toString());
 
@@ -124,7 +120,7 @@ class ShrinkTest {
                 expect: { overall: { kv.errors: 0 } }
                 """.formatted(timeout));
 
-        assertThat(SHRINKS.shrink(given, 1, folder.resolve("small.yaml"))).contains(told);
+        assertThat(Shrinks.shrink(given, 1, folder.resolve("small.yaml"))).contains(told);
     }
 
     /** One operation that hangs at the node which still stands would break the bound as before. */
@@ -604,7 +600,7 @@ class ShrinkTest {
     private String shrunk(String scenario) throws Exception {
         Path file = Files.writeString(folder.resolve("given.yaml"), scenario);
         Path out = folder.resolve("small.yaml");
-        SHRINKS.shrink(file, 1, out);
+        Shrinks.shrink(file, 1, out);
         return Files.readString(out).replaceAll("(?m)^#.*", "");
     }
 
@@ -616,7 +612,7 @@ class ShrinkTest {
                 folder.resolve("closed.yaml"),
                 FAULTS.replace("workload: kv,", "workload: kv, model: closed,"));
 
-        assertThat(SHRINKS.shrink(file, 1, folder.resolve("small.yaml")))
+        assertThat(Shrinks.shrink(file, 1, folder.resolve("small.yaml")))
                 .startsWith("kv.unavailable < 2s with 1 closed load, 1 step, ");
     }
 

@@ -456,7 +456,9 @@ class SwarmMishapsTest {
     @Test
     @Tag("slow")
     void a_swarm_of_few_runs_makes_one_again() throws IOException {
-        assertThat(told(0, file("tiny.yaml", TINY), "--seeds=1..2"))
+        Session session = session(new Session().withRealChildren(), seed -> {});
+
+        assertThat(told(session, 0, file("tiny.yaml", TINY), "--seeds=1..2"))
                 .containsPattern("same in another process +1 of 1");
     }
 
@@ -474,8 +476,9 @@ class SwarmMishapsTest {
                 expect: { always: [{ name: empty, sql: SELECT k FROM t, rows: [] }] }
                 """);
 
-        assertThat(told(1, scenario, "--seeds=1"))
-                .contains("sql(empty)")
+        Session swarm = session(new Session().withRealChildren(), seed -> {});
+        assertThat(told(swarm, 1, scenario, "--seeds=1"))
+                .contains("sql(empty)", "reproduced in a fresh process")
                 .doesNotContain("has changed", "not run in a fresh process");
 
         Path run = current().resolve("failures/own-s1/latest").toRealPath();

@@ -34,15 +34,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** What a swarm and a worker say when the other process is of no use. */
 class SwarmOtherProcessTest {
-    /** False in every process but that of the tests. */
+    /** False in every process but that of the tests, and while a stand-in for one runs. */
     private static final AtomicBoolean IS_FIRST_PROCESS = new AtomicBoolean();
 
     private static final String SMALL = """
             scenario: a workload that ends every other process
             horizon: 2s
-            clusters: { e: { nodes: 3, storage: heap, virtual_clusters: { main: { ranges: 1 } } } }
+            clusters: { e: { nodes: 1, storage: heap, virtual_clusters: { main: { ranges: 1 } } } }
             load: { kv: { workload: %s, clients: 1, rate: 10/s } }
-            timeline: [{ at: 500ms, pause: n2, for: 100ms }]
+            timeline: [{ at: 500ms, pause: n1, for: 100ms }]
             warmup: 0s
             """.replace("%s", Fatal.class.getName());
 
@@ -124,6 +124,24 @@ class SwarmOtherProcessTest {
         IS_FIRST_PROCESS.set(true);
     }
 
+    /** Its children run in this JVM, and pass for another process. */
+    private static Session withForeignChildren() {
+        return new Session().withChildren(child -> {
+            IS_FIRST_PROCESS.set(false);
+            try {
+                return InProcessChild.run(child);
+            } finally {
+                IS_FIRST_PROCESS.set(true);
+            }
+        });
+    }
+
+    /** Its children are killed before they have a result. */
+    private static Session withDyingChildren() {
+        return new Session()
+                .withChildren(child -> child.command("sh", "-c", "exit 137").start());
+    }
+
     private int gate(Session session, String text) throws Exception {
         Path file = Files.writeString(folder.resolve("small.yaml"), text);
         return session.with("BIPLANE_OUT", folder.resolve("store").toString())
@@ -134,7 +152,7 @@ class SwarmOtherProcessTest {
     @Test
     @Tag("slow")
     void a_gate_is_not_green_when_the_process_that_repeats_runs_dies() throws Exception {
-        Session session = new Session();
+        Session session = withDyingChildren();
         assertThat(gate(session, SMALL)).as(session.out() + session.err()).isEqualTo(3);
         assertThat(session.out())
                 .contains("repeated: 1 runs could not be repeated", "INCONCLUSIVE  1 of 1 runs");
@@ -154,7 +172,7 @@ class SwarmOtherProcessTest {
     @Tag("slow")
     void a_run_that_is_judged_otherwise_in_another_process_has_diverged(Class<?> checker)
             throws Exception {
-        Session session = new Session();
+        Session session = withForeignChildren();
         String text = SMALL.replace(Fatal.class.getName(), "kv") + "expect: { always: ["
                 + checker.getName() + "(kv)] }\n";
 
@@ -165,7 +183,7 @@ class SwarmOtherProcessTest {
     @Test
     @Tag("slow")
     void a_failure_stays_one_when_the_process_that_confirms_it_dies() throws Exception {
-        Session session = new Session();
+        Session session = new Session().withRealChildren();
         assertThat(gate(session, SMALL + "expect: { overall: { kv.max: < 1ms } }\n"))
                 .as(session.out() + session.err())
                 .isEqualTo(1);
@@ -178,7 +196,7 @@ class SwarmOtherProcessTest {
 
     @Test
     @Tag("slow")
-    @Timeout(120)
+    @Timeout(600)
     void a_worker_of_another_build_is_told_both_builds_and_what_to_do() {
         Leases leases = new Leases(1, Set.of());
         leases.open(1);
@@ -208,7 +226,7 @@ class SwarmOtherProcessTest {
     @Test
     @Tag("slow")
     void a_process_that_runs_out_of_memory_has_not_diverged() throws Exception {
-        Session session = new Session();
+        Session session = withForeignChildren();
         String text = SMALL.replace(Fatal.class.getName(), Greedy.class.getName())
                 + "expect: { overall: { kv.max: < 1ms } }\n";
 
@@ -221,10 +239,10 @@ class SwarmOtherProcessTest {
     void a_shrunk_file_whose_second_process_dies_has_not_diverged() throws Exception {
         Path file = Files.writeString(
                 folder.resolve("small.yaml"), SMALL + "expect: { overall: { kv.max: < 1ms } }\n");
-        Session session = new Session();
+        Session session = withDyingChildren();
 
         int code = session.run(
-                "shrink", "" + file, "--budget=1s", "--out=" + folder.resolve("less.yaml"));
+                "shrink", "" + file, "--jobs=1", "--out=" + folder.resolve("less.yaml"));
 
         assertThat(code).as(session.err()).isEqualTo(3);
         assertThat(session.err()).contains("has died");

@@ -89,7 +89,8 @@ public final class Stepping implements Inspection.Reader {
                 environment.now(),
                 environment.nanos(),
                 environment.engine(),
-                environment.timings());
+                environment.timings(),
+                environment.children());
     }
 
     private PrintStream silenced(PrintStream stream) {

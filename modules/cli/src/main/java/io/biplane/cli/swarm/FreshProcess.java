@@ -2,6 +2,7 @@ package io.biplane.cli.swarm;
 
 import io.biplane.runner.swarm.SwarmRun;
 import io.biplane.runner.sweep.SeedRun;
+import io.biplane.search.process.CliEnvironment;
 import io.biplane.search.process.Dependent;
 import io.biplane.search.process.ExitCode;
 import io.biplane.search.store.ReplayLine;
@@ -26,7 +27,7 @@ import java.util.regex.Pattern;
  *
  * @param interrupted polled while it runs; once true, it is ended
  */
-record FreshProcess(BooleanSupplier interrupted) {
+record FreshProcess(CliEnvironment.Children children, BooleanSupplier interrupted) {
     /** What a process that confirms a failure gets beyond a budget. Our choice. */
     static final long SPARE_NANOS = 60_000_000_000L;
 
@@ -86,7 +87,7 @@ record FreshProcess(BooleanSupplier interrupted) {
             return OptionalInt.empty();
         }
         Process process =
-                child.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+                children.start(child.redirectErrorStream(true).redirectOutput(output.toFile()));
         OptionalInt code = Dependent.exitCode(
                 process, waited -> interrupted.getAsBoolean() || waited > limitMillis);
         if (code.isPresent()) {

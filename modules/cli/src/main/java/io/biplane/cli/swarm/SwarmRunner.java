@@ -177,8 +177,10 @@ final class SwarmRunner {
     }
 
     private Confirming confirming(Plan plan, RunFolder folder) {
-        FreshProcess process = new FreshProcess(() -> environment.interruption().isRequested()
-                || environment.nanos().getAsLong() - FreshProcess.SPARE_NANOS > until);
+        FreshProcess process = new FreshProcess(
+                environment.children(),
+                () -> environment.interruption().isRequested()
+                        || environment.nanos().getAsLong() - FreshProcess.SPARE_NANOS > until);
         List<String> arguments = changes.arguments();
         return new Confirming(
                 driver.asked(), plan.order(), arguments, folder.path(), process, environment);
@@ -321,7 +323,7 @@ final class SwarmRunner {
                         orders,
                         flags.repeatEvery(),
                         flags.repeatLimit(),
-                        new FreshProcess(this::isOver))
+                        new FreshProcess(environment.children(), this::isOver))
                 .of(runs, folder.path().resolve("repeated"), threads, environment.err());
     }
 

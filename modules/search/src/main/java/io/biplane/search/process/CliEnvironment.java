@@ -4,6 +4,7 @@ import io.biplane.checker.history.Visible;
 import io.biplane.report.console.Style;
 import io.biplane.runner.api.ScenarioEngine;
 
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import java.util.function.Supplier;
  * @param nanos wall-clock nanoseconds, for durations
  * @param engine what simulates
  * @param timings where the wall-clock time goes
+ * @param children starts the processes that confirm or repeat runs
  */
 public record CliEnvironment(
         InputStream in,
@@ -36,7 +38,38 @@ public record CliEnvironment(
         Supplier<Instant> now,
         LongSupplier nanos,
         Supplier<ScenarioEngine> engine,
-        Timings timings) {
+        Timings timings,
+        Children children) {
+
+    /** Starts a child process. */
+    @FunctionalInterface
+    public interface Children {
+        Process start(ProcessBuilder child) throws IOException;
+    }
+
+    /** An environment whose children are processes of the operating system. */
+    public CliEnvironment(
+            InputStream in,
+            PrintStream out,
+            PrintStream err,
+            Map<String, String> environment,
+            Interruption interruption,
+            Supplier<Instant> now,
+            LongSupplier nanos,
+            Supplier<ScenarioEngine> engine,
+            Timings timings) {
+        this(
+                in,
+                out,
+                err,
+                environment,
+                interruption,
+                now,
+                nanos,
+                engine,
+                timings,
+                ProcessBuilder::start);
+    }
 
     /** When to use colours. */
     public enum Colour {

@@ -2,9 +2,11 @@ package io.biplane.search.shrink;
 
 import io.biplane.runner.api.ScenarioEngine;
 import io.biplane.runner.sweep.SeedRun;
+import io.biplane.search.process.CliEnvironment;
 import io.biplane.search.process.Dependent;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.BooleanSupplier;
 
 /**
  * Runs a scenario file in a virtual machine of its own, which shares nothing with the one that
@@ -27,16 +28,21 @@ public final class FreshRun {
     /** Takes a build id and files. Runs each file, and prints the {@link #mark} of its run. */
     public static void main(String[] arguments) throws IOException {
         Locale.setDefault(Locale.ROOT);
+        print(List.of(arguments), System.out);
+        System.out.flush();
+        System.exit(0);
+    }
+
+    /** Does what {@link #main} does, and returns. */
+    public static void print(List<String> arguments, PrintStream out) throws IOException {
         ScenarioEngine engine = ScenarioEngine.installed().orElseThrow();
-        for (String file : List.of(arguments).subList(1, arguments.length)) {
-            String mark = new Judge(engine, file, arguments[0])
+        for (String file : arguments.subList(1, arguments.size())) {
+            String mark = new Judge(engine, file, arguments.getFirst())
                     .run(Files.readString(Path.of(file), StandardCharsets.UTF_8), () -> false)
                     .map(judged -> mark(judged.run()))
                     .orElse("no scenario");
-            System.out.print(MARK + mark + "\n");
+            out.print(MARK + mark + "\n");
         }
-        System.out.flush();
-        System.exit(0);
     }
 
     /** One line, equal for two runs that took the same course. */
@@ -50,19 +56,20 @@ public final class FreshRun {
      * The marks of a file's runs, so many, in a new process with this one's flags; fewer if that
      * dies, or is ended.
      *
-     * @param interrupted polled while it runs; once true, it is ended
+     * @param environment starts the process; an interruption ends it
      */
-    static List<String> of(Path file, String buildId, int times, BooleanSupplier interrupted)
+    static List<String> of(Path file, String buildId, int times, CliEnvironment environment)
             throws IOException {
         List<String> arguments = new ArrayList<>(List.of(buildId));
         arguments.addAll(Collections.nCopies(times, file.toString()));
         Path output = Files.createTempFile("biplane-marks", ".txt");
         try {
-            Process process = Dependent.process(FreshRun.class.getName(), arguments)
-                    .redirectOutput(output.toFile())
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            if (Dependent.exitCode(process, waited -> interrupted.getAsBoolean())
+            Process process = environment
+                    .children()
+                    .start(Dependent.process(FreshRun.class.getName(), arguments)
+                            .redirectOutput(output.toFile())
+                            .redirectError(ProcessBuilder.Redirect.DISCARD));
+            if (Dependent.exitCode(process, waited -> environment.interruption().isRequested())
                     .isEmpty()) {
                 process.destroyForcibly();
             }

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 /** Shrinks one failing run from its first run to the file that is left, and tells how it goes. */
 public final class Shrinking {
@@ -28,7 +27,6 @@ public final class Shrinking {
     private final CliEnvironment environment;
     private final Judge judge;
     private final Result result;
-    private final Confirmation confirmation;
 
     /**
      * What it may take.
@@ -38,27 +36,10 @@ public final class Shrinking {
      */
     public record Means(long budgetNanos, int jobs) {}
 
-    /** Runs a result again elsewhere, and compares that run with this process's. */
-    @FunctionalInterface
-    public interface Confirmation {
-        /** @param mark the line that {@link FreshRun} has to print for the file */
-        ExitCode of(Path file, String mark) throws IOException;
-    }
-
-    /** Confirms the result in a new process. */
     public Shrinking(CliEnvironment environment, Judge judge, Result result) {
         this.environment = environment;
         this.judge = judge;
         this.result = result;
-        this.confirmation = this::inNewProcess;
-    }
-
-    public Shrinking(
-            CliEnvironment environment, Judge judge, Result result, Confirmation confirmation) {
-        this.environment = environment;
-        this.judge = judge;
-        this.result = result;
-        this.confirmation = confirmation;
     }
 
     public ExitCode run(Failing failing, Optional<String> variant, Means means)
@@ -153,14 +134,13 @@ public final class Shrinking {
         if (own.isEmpty()) {
             return ExitCode.DIVERGED;
         }
-        return confirmation.of(result.path(), FreshRun.mark(own.get().run()));
+        return inNewProcess(result.path(), FreshRun.mark(own.get().run()));
     }
 
     /** Whether a process that knows nothing of this one sees the same run, again and again. */
     private ExitCode inNewProcess(Path file, String mark) throws IOException {
-        BooleanSupplier interrupted = environment.interruption()::isRequested;
-        List<String> fresh = FreshRun.of(file, judge.buildId(), CONFIRMATIONS, interrupted);
-        if (interrupted.getAsBoolean()) {
+        List<String> fresh = FreshRun.of(file, judge.buildId(), CONFIRMATIONS, environment);
+        if (environment.interruption().isRequested()) {
             return ExitCode.INTERRUPTED;
         }
         if (!fresh.stream().allMatch(mark::equals)) {
