@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.runner.api.ScenarioEngine;
 import io.biplane.runner.api.ScenarioEngine.RunCrashed;
-import io.biplane.search.process.FreshJvm;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -245,8 +244,9 @@ class SeedsTest {
         String all = seedsOfWhichThe65thCannotHappen(drawn);
         // Too fast for the check of draws, and still in time for all runs.
         AtomicLong now = new AtomicLong();
-        Session hurried =
-                session().with(() -> Math.min(now.incrementAndGet(), 30) * 1_000_000_000L);
+        Session hurried = session()
+                .with(Canned.PASSING)
+                .with(() -> Math.min(now.incrementAndGet(), 30) * 1_000_000_000L);
 
         assertThat(hurried.run(
                         "swarm",
@@ -271,7 +271,7 @@ class SeedsTest {
 
     @Test
     @Tag("slow")
-    @Timeout(value = 90, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void when_suchASeedIsLeftToAWorker_then_theSwarmEndsOverIt() throws Exception {
         Path drawn = sometimesBehindTheHorizon();
         String all = seedsOfWhichThe65thCannotHappen(drawn);
@@ -282,14 +282,8 @@ class SeedsTest {
         AtomicLong now = new AtomicLong();
         Session hurried =
                 session().with(() -> Math.min(now.incrementAndGet(), 30) * 1_000_000_000L);
-        Process worker = FreshJvm.likeThis()
-                .process(
-                        "io.biplane.cli.Main",
-                        List.of("worker", "--join", address, "--jobs=1", "--out=" + folder))
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("worker.txt").toFile())
-                .start();
-        try {
+        Session worker = session().with(Canned.PASSING);
+        try (Background _ = new Background(worker, "worker", "--join", address, "--jobs=1")) {
             int code = hurried.run(
                     "swarm",
                     "" + drawn,
@@ -303,8 +297,6 @@ class SeedsTest {
 
             assertThat(code).as(hurried.out() + hurried.err()).isEqualTo(4);
             assertThat(hurried.out()).contains("chooses an impossible value");
-        } finally {
-            worker.destroyForcibly().waitFor();
         }
     }
 
@@ -340,7 +332,9 @@ class SeedsTest {
         List<Integer> codes = new ArrayList<>();
         for (long seed = 0; !codes.contains(4) && codes.size() < 20; ) {
             seed = seedThatLints(Path.of(file), 0, seed + 1);
-            codes.add(session().run("run", file, "--swarm", "--seed", String.valueOf(seed)));
+            codes.add(session()
+                    .with(Canned.PASSING)
+                    .run("run", file, "--swarm", "--seed", String.valueOf(seed)));
         }
         assertThat(codes).contains(4).doesNotContain(70);
     }

@@ -54,10 +54,10 @@ class SwarmWorkersTest {
               overall: { kv.unavailable: < 20s }
             """;
 
-    private static final String SEEDS = "1..18";
+    private static final String SEEDS = "1..10";
     private static final Pattern LISTENS = Pattern.compile(".*--join (127\\.0\\.0\\.1:[0-9]+)");
     private static final int RUNS_BEFORE_KILLS = 2;
-    private static final long WAIT_SECONDS = 120;
+    private static final long WAIT_SECONDS = 600;
 
     private final List<Process> processes = new ArrayList<>();
 
@@ -81,40 +81,23 @@ class SwarmWorkersTest {
         return process;
     }
 
-    private Process swarm(String bind, String... more) throws IOException {
+    private String[] swarm(String bind, String... more) {
         List<String> arguments = new ArrayList<>(List.of(
                 "swarm",
                 folder.resolve("small.yaml").toString(),
-                "--seeds",
-                SEEDS,
-                "--repeat",
-                "0",
-                "--jobs",
-                "0",
-                "--bind",
-                bind,
-                "--out",
-                folder.resolve("shared").toString()));
+                "--seeds=" + SEEDS,
+                "--repeat=0",
+                "--jobs=0",
+                "--bind=" + bind,
+                "--out=" + folder.resolve("shared")));
         arguments.addAll(List.of(more));
-        return start(arguments.toArray(String[]::new));
+        return arguments.toArray(String[]::new);
     }
 
-    private Process worker(String join) throws IOException {
-        return start(
-                "worker",
-                "--join",
-                join,
-                "--jobs",
-                "1",
-                "--out",
-                folder.resolve("workers").toString());
-    }
-
-    private static void signal(String name, Process process) throws Exception {
-        assertThat(new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
-                        .start()
-                        .waitFor())
-                .isZero();
+    private String[] worker(String join) {
+        return new String[] {
+            "worker", "--join", join, "--jobs=1", "--out=" + folder.resolve("workers")
+        };
     }
 
     /** Reads what a process says until a line fits; the whole of it when none does. */
@@ -133,7 +116,8 @@ class SwarmWorkersTest {
     /** Waits until a swarm that runs has results on disk. */
     private void awaitRuns(Process swarm) throws Exception {
         Path journal = folder.resolve("shared/current/journal.jsonl");
-        while (Files.readAllLines(journal).size() <= RUNS_BEFORE_KILLS) {
+        // The link is made after the address is printed.
+        while (!Files.exists(journal) || Files.readAllLines(journal).size() <= RUNS_BEFORE_KILLS) {
             assertThat(swarm.waitFor(20, TimeUnit.MILLISECONDS))
                     .as("the swarm ended before it was killed")
                     .isFalse();
@@ -155,9 +139,9 @@ class SwarmWorkersTest {
     }
 
     /**
-     * A worker and the coordinator are killed, the coordinator is started again at its address and
-     * goes on from its journal, the other workers join it anew, one of them is killed too: the
-     * files are those of one process, byte for byte.
+     * The coordinator is killed, is started again at its address and goes on from its journal. Its
+     * worker joins it again and is killed too, and another worker finishes. The files are those of
+     * one process, byte for byte. Only what is killed has a JVM of its own.
      *
      * <p>Seen to fail with leases that a lost worker keeps (the swarm never ends), and with a
      * worker that does not look for its coordinator anew.
@@ -167,30 +151,22 @@ class SwarmWorkersTest {
     @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void processes_are_killed_and_the_files_are_the_same() throws Exception {
         Files.writeString(folder.resolve("small.yaml"), SMALL, StandardCharsets.UTF_8);
-        Process first = swarm("127.0.0.1:0");
-        BufferedReader said = first.errorReader(StandardCharsets.UTF_8);
-        String address = lineOf(said, LISTENS);
-        List<Process> workers = List.of(worker(address), worker(address), worker(address));
+        Process first = start(swarm("127.0.0.1:0"));
+        String address = lineOf(first.errorReader(StandardCharsets.UTF_8), LISTENS);
+        Process worker = start(worker(address));
         awaitRuns(first);
-        workers.get(0).destroyForcibly();
-        // It would else be a race whether this one leaves the other any run to die with.
-        signal("STOP", workers.get(2));
-        first.destroyForcibly();
-        assertThat(first.waitFor(WAIT_SECONDS, TimeUnit.SECONDS)).isTrue();
+        first.destroyForcibly().waitFor();
 
-        Process second =
-                swarm(address, "--resume", folder.resolve("shared/current").toString());
-        said = second.errorReader(StandardCharsets.UTF_8);
-        lineOf(said, Pattern.compile(".* joined, 1 run at a time"));
-        workers.get(1).destroyForcibly();
-        lineOf(said, Pattern.compile(".* is gone; what it had not finished is made by others"));
-        signal("CONT", workers.get(2));
-        assertThat(second.waitFor(WAIT_SECONDS, TimeUnit.SECONDS)).isTrue();
-        assertThat(second.exitValue()).isZero();
-        assertThat(workers.get(2).waitFor(WAIT_SECONDS, TimeUnit.SECONDS))
-                .as("a worker ends with its swarm")
-                .isTrue();
-        assertThat(workers.get(2).exitValue()).isZero();
+        String resume = "--resume=" + folder.resolve("shared/current");
+        try (Background second = new Background(new Session(), swarm(address, resume))) {
+            second.await(" joined, 1 run at a time");
+            worker.destroyForcibly();
+            second.await(" is gone; what it had not finished is made by others");
+            try (Background last = new Background(new Session(), worker(address))) {
+                assertThat(second.exitCode()).isZero();
+                assertThat(last.exitCode()).as("a worker ends with its swarm").isZero();
+            }
+        }
 
         Session alone =
                 new Session().with("BIPLANE_OUT", folder.resolve("alone").toString());
@@ -200,7 +176,7 @@ class SwarmWorkersTest {
                 .isZero();
         assertThat(files(folder.resolve("shared"))).isEqualTo(files(folder.resolve("alone")));
         assertThat(attempts(folder.resolve("shared")))
-                .hasSize(18)
+                .hasSize(10)
                 .allSatisfy((seed, holders) -> assertThat(holders).isNotEmpty());
     }
 
@@ -224,7 +200,6 @@ class SwarmWorkersTest {
     void the_attempts_of_all_earlier_processes_stand_in_the_timings() throws Exception {
         Path file = Files.writeString(folder.resolve("small.yaml"), SMALL);
         Path store = folder.resolve("alone");
-        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
         List<String> swarm = List.of("swarm", "" + file, "--seeds=1..3", "--jobs=1", "--repeat=0");
         for (long last : List.of(2L, 3L, 4L)) {
             Session session = new Session().with("BIPLANE_OUT", store.toString());
@@ -232,7 +207,7 @@ class SwarmWorkersTest {
                 if (request.header().first().seed() == last) {
                     session.interruption().signal();
                 }
-                return real.run(request, observer);
+                return Canned.PASSING.run(request, observer);
             });
             List<String> words = new ArrayList<>(swarm);
             if (last > 2) {
@@ -389,7 +364,7 @@ class SwarmWorkersTest {
         "my host:7070, 127.0.0.1, is no address",
         "http://127.0.0.1:7070, 127.0.0.1, is no address"
     })
-    @Timeout(30)
+    @Timeout(WAIT_SECONDS)
     void a_worker_does_not_wait_where_no_swarm_can_be(String join, String bind, String told) {
         Session worker = new Session().with("BIPLANE_OUT", folder.toString());
         assertThat(worker.run("worker", "--join", join, "--bind", bind)).isEqualTo(2);

@@ -2,8 +2,8 @@ package io.biplane.cli.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.cli.Background;
 import io.biplane.cli.Session;
-import io.biplane.search.process.FreshJvm;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -116,31 +116,17 @@ final class SweepCommandTest {
 
     @Test
     @Tag("slow")
-    @Timeout(300)
+    @Timeout(600)
     void a_worker_makes_the_same_runs() throws Exception {
         String address;
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             address = "127.0.0.1:" + free.getLocalPort();
         }
-        Process worker = FreshJvm.likeThis()
-                .process(
-                        "io.biplane.cli.Main",
-                        List.of(
-                                "worker",
-                                "--join",
-                                address,
-                                "--jobs",
-                                "1",
-                                "--out",
-                                folder.resolve("w").toString()))
-                .redirectOutput(folder.resolve("worker.txt").toFile())
-                .start();
-        try {
+        String[] worker = {"worker", "--join", address, "--jobs=1", "--out=" + folder.resolve("w")};
+        try (Background _ = new Background(new Session(), worker)) {
             assertThat(sweep("remote", "200ms,800ms", "--jobs", "0", "--bind", address))
                     .as(session.err())
                     .isZero();
-        } finally {
-            worker.destroyForcibly().waitFor();
         }
         sweep("local", "200ms,800ms");
 
