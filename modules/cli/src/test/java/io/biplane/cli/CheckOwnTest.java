@@ -214,7 +214,7 @@ class CheckOwnTest {
         Session shrink =
                 new Session().with("BIPLANE_OUT", folder.resolve("store").toString());
 
-        shrink.run("shrink", run.toString(), "-o", small.toString());
+        shrink.run("shrink", run.toString(), "--jobs=1", "-o", small.toString());
 
         assertThat(small)
                 .as(shrink.out() + shrink.err())

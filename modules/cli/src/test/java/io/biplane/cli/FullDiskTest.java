@@ -123,7 +123,7 @@ class FullDiskTest {
         assertThat(
                         session.runIn(
                                 folder,
-                                "shrink ./still.yaml -o ./small.yaml --set explore_interleavings=true --set network.loss=0.1%"))
+                                "shrink ./still.yaml --jobs 1 -o ./small.yaml --set explore_interleavings=true --set network.loss=0.1%"))
                 .isEqualTo(2);
 
         assertThat(session.out())
@@ -151,6 +151,7 @@ class FullDiskTest {
     void output_that_is_lost_is_an_error() throws Exception {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("java.class.path"),
                         Main.class.getName(),

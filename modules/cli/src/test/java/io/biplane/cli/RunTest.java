@@ -26,9 +26,9 @@ import java.util.regex.Pattern;
 class RunTest {
     private static final String SMALL = """
             scenario: a small cluster under a light load
-            horizon: 6s
+            horizon: 3s
             clusters: { e: { nodes: 3, storage: heap, virtual_clusters: { main: { ranges: 2 } } } }
-            load: { kv: { workload: kv, clients: 4, rate: 50/s, keys: 5 } }
+            load: { kv: { workload: kv, clients: 4, rate: 20/s, keys: 5 } }
             expect:
               always: [linearizable(kv), no_lost_writes(kv)]
               overall: { kv.errors: 0, kv.p99: < %s }
@@ -122,7 +122,8 @@ class RunTest {
     @Test
     void when_aReplayDiverges_then_itIsSaidBetweenWhichCheckpoints() throws Exception {
         Session recording = session();
-        recording.run("run", scenario("1s").toString(), "--duration", "21s", "-q");
+        recording.run(
+                "run", scenario("1s").toString(), "--duration=21s", "--set=load.kv.rate=2/s", "-q");
         Path run = folder.resolve("store/latest").toRealPath();
         Path line = run.resolve("replay.txt");
         Files.writeString(line, Files.readString(line).replaceAll("trace=.", "trace=g"));

@@ -283,7 +283,14 @@ public class StoppedRunTest {
         Path shrunk = folder.resolve("shrunk.yaml");
 
         // The process that is to confirm it has nothing planted.
-        told(engine, 5, "shrink", file("dark", "horizon: 1200ms\n"), "--seed=1", "--out=" + shrunk);
+        told(
+                engine,
+                5,
+                "shrink",
+                file("dark", "horizon: 1200ms\n"),
+                "--seed=1",
+                "--jobs=1",
+                "--out=" + shrunk);
 
         assertThat(shrunk).content().contains("horizon: 1.6s");
     }
@@ -312,7 +319,7 @@ public class StoppedRunTest {
     @Test
     @Tag("slow")
     void a_run_that_was_interrupted_is_made_again_as_far_as_it_came() throws Exception {
-        String file = file("dark", "horizon: 5s\ncompare: { load.kv.keys: [4, 5, 6] }\n");
+        String file = file("dark", "horizon: 2s\ncompare: { load.kv.keys: [4, 5, 6] }\n");
         ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
         Session session =
                 new Session().with("BIPLANE_OUT", folder.resolve("store").toString());

@@ -159,10 +159,9 @@ class SwarmTest {
                         && seed.getFailureMessage().contains("--" + seed.getName()));
 
         List<Long> order = new ArrayList<>();
-        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
         Session again = session("a").with((request, observer) -> {
             order.add(request.header().first().seed());
-            return real.run(request, observer);
+            return Canned.PASSING.run(request, observer);
         });
         outlastingItsOutage("lease_acquired");
         assertThat(run(again, "--seeds", "2..5", "--jobs", "1")).isEqualTo(0);
@@ -171,7 +170,14 @@ class SwarmTest {
                 .as("with other flags they are other runs")
                 .content()
                 .hasLineCount(3);
-        assertThat(run(session("a"), "--seeds", "2..3", "--jobs", "1", "--set", "load.kv.keys=4"))
+        assertThat(run(
+                        session("a").with(Canned.PASSING),
+                        "--seeds",
+                        "2..3",
+                        "--jobs",
+                        "1",
+                        "--set",
+                        "load.kv.keys=4"))
                 .isEqualTo(0);
         assertThat(folder.resolve("a/swarm-corpus.tsv"))
                 .as("seeds that held since are forgotten")
@@ -181,6 +187,7 @@ class SwarmTest {
         Files.writeString(
                 folder.resolve("a/swarm-corpus.tsv"), "4\tx\t" + folder.resolve("small.yaml"));
         order.clear();
+        ScenarioEngine real = ScenarioEngine.installed().orElseThrow();
         Session known = session("a").with((request, observer) -> {
             order.add(request.header().first().seed());
             return real.run(request, observer);

@@ -68,7 +68,7 @@ class MisleadingAnswersTest {
     @Tag("slow")
     void statements_that_make_the_rows_of_a_demand_stay() throws Exception {
         write("a.yaml", ROWS);
-        assertThat(run("shrink ./a.yaml --out ./small.yaml")).isZero();
+        assertThat(run("shrink ./a.yaml --jobs 1 --out ./small.yaml")).isZero();
         assertThat(session.out()).contains("step get: rows were [[2]]").doesNotContain("pause");
     }
 
@@ -84,7 +84,7 @@ class MisleadingAnswersTest {
                   - { at: 300ms, sql: { virtual_cluster: main, statement: "INSERT INTO t VALUES (2)" } }
                   - { every: 200ms, between: [500ms, 800ms], id: get, sql: { virtual_cluster: main, statement: "SELECT a FROM t", rows: ["1"] } }
                 """);
-        assertThat(run("shrink ./a.yaml --out ./small.yaml")).isZero();
+        assertThat(run("shrink ./a.yaml --jobs 1 --out ./small.yaml")).isZero();
         assertThat(session.out()).contains("step get#1: rows were [[2]]");
     }
 
@@ -118,7 +118,7 @@ class MisleadingAnswersTest {
                 expect: { overall: { ranges_lost: at least 0 } }
                 horizon: 4s
                 """);
-        assertThat(run("shrink ./a.yaml --out ./small.yaml")).isZero();
+        assertThat(run("shrink ./a.yaml --jobs 1 --out ./small.yaml")).isZero();
         assertThat(session.out()).doesNotContainPattern("(?m)^ +([5-9]|[0-9]{2})\\.[0-9]{3}s  ");
     }
 
