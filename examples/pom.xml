@@ -13,6 +13,7 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <examples.options>--sun-misc-unsafe-memory-access=allow -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms512m -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m ${tests.pages}</examples.options>
     <!-- Only -Pthorough builds these. -->
     <examples.skipped>(chaos-test|junit-.*|libraries|own-.*|outage-as-test|spring-shop).pom.xml</examples.skipped>
   </properties>
@@ -68,7 +69,13 @@
           <goals><goal>test</goal></goals>
           <!-- Neither Maven nor tests run for long enough to be worth more. -->
           <mavenOpts>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m</mavenOpts>
-          <properties><argLine>--sun-misc-unsafe-memory-access=allow -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m ${tests.pages}</argLine></properties>
+          <properties>
+            <argLine>${examples.options}</argLine>
+            <!-- Of the projects whose argLine names the agent. -->
+            <jvm.options>${examples.options}</jvm.options>
+            <!-- Each known bug shows with the first seed. -->
+            <biplane.seeds>1</biplane.seeds>
+          </properties>
           <postBuildHookScript>../../../readme.groovy</postBuildHookScript>
           <streamLogsOnFailures>true</streamLogsOnFailures>
           <!-- All that they do is to test: with -DskipTests a user only wants what he may depend on. -->

@@ -4,12 +4,14 @@ import static io.biplane.junit.Faults.EVERY_COMMIT;
 
 import io.biplane.junit.BiplaneTest;
 import io.biplane.junit.ExpectedToFail;
+import io.biplane.junit.Nodes;
 import io.biplane.junit.sim.Sql;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.BeforeEach;
 
 /** Each test makes one call, and fails only if that fails. Biplane strikes its commit and compares the tables. */
+@Nodes(1) // These faults strike connections, and one node keeps the runs short.
 class OneOrderTest {
     @BeforeEach
     void openShop(DataSource db, Sql sql) {

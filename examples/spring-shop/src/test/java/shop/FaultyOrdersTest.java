@@ -6,6 +6,7 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 
 import io.biplane.junit.BiplaneTest;
 import io.biplane.junit.ExpectedToFail;
+import io.biplane.junit.Nodes;
 import org.junit.jupiter.api.Nested;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -38,6 +39,7 @@ class FaultyOrdersTest {
 
     @SpringBootTest
     @AutoConfigureMockMvc
+    @Nodes(1) // These faults strike connections, and one node keeps the runs short.
     abstract static class Shop {
         @Autowired MockMvc mvc;
         @MockitoBean Mailer mailer;
