@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Key;
+import io.biplane.base.key.Padding;
 import io.biplane.base.key.Span;
 import io.biplane.base.random.Latency;
 import io.biplane.integration.fixture.TestCluster;
@@ -160,6 +161,15 @@ class DeclaredTableSizeTest {
 
         assertThat(bytes(table().secondary().getLast().span()))
                 .isCloseTo(bytes(table().secondary().getFirst().span()) / 2, withinPercentage(20));
+        TreeMap<Key, Integer> sizes = new TreeMap<>();
+        assertThat(test.cluster
+                        .storedTables()
+                        .versions(table().secondary().getLast().span()))
+                .filteredOn(version -> Padding.isKey(version.key()))
+                .as("padding that a second attempt writes again keeps its size")
+                .allMatch(version -> version.valueBytes()
+                        == sizes.computeIfAbsent(version.key(), _ -> version.valueBytes()))
+                .hasSizeGreaterThan(sizes.size());
         assertThat(IndexCheck.of(test.cluster, OptionalLong.empty())
                         .orElseThrow()
                         .outcome())
