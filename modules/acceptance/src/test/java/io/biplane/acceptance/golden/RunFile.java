@@ -67,6 +67,11 @@ record RunFile(String name, List<String> head, List<String> scenario, List<Strin
         return name.matches("(budget|cause|fault|step)/.*");
     }
 
+    /** Whether its output includes causes. */
+    boolean isExplained() {
+        return head.contains("explain");
+    }
+
     Precision precision() {
         return Precision.of(head);
     }

@@ -13,7 +13,8 @@ import java.util.List;
 
 /**
  * Runs the scenario of a golden file the way {@code biplane run} does, and prints what the file has
- * to say of it.
+ * to say of it. Files of the large folders that ask for no causes run as in a swarm, which records
+ * no logs, messages or single operations and has the same trace.
  */
 final class RunPlayer {
     private static final long TICK_NANOS = 1_000_000_000L;
@@ -22,9 +23,14 @@ final class RunPlayer {
 
     /** What the run prints. */
     static String play(RunFile file, Path folder) throws Exception {
-        Path own = Files.createDirectories(folder.resolve(file.name()));
         RunHeader header = new RunHeader(file.parsed(), file.name() + ".txt", "unnamed", List.of());
-        RunRequest request = new RunRequest(header, own, TICK_NANOS, () -> false);
+        RunRequest request = file.isSlow() && !file.isExplained()
+                ? RunRequest.measuring(header, () -> false)
+                : new RunRequest(
+                        header,
+                        Files.createDirectories(folder.resolve(file.name())),
+                        TICK_NANOS,
+                        () -> false);
         StepLog log = new StepLog(file);
         try {
             RunVerdict verdict = new BiplaneEngine(true).run(request, log).verdict();

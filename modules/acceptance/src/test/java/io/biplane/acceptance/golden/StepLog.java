@@ -47,7 +47,7 @@ final class StepLog implements RunObserver {
     /** An empty log for a run of the file. */
     StepLog(RunFile file) {
         this.plants = file.directives("plant").stream().map(Plant::parse).toList();
-        this.isExplaining = file.head().contains("explain");
+        this.isExplaining = file.isExplained();
         this.precision = file.precision();
         this.shownKinds = file.directives("show").stream()
                 .flatMap(kinds -> List.of(kinds.split(" +")).stream())
