@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.function.BiFunction;
 
 /**
- * W1 and W2 of docs/reference/peers.md: entries committed and applied per second, and CPU per
- * entry, by one thread in virtual time, for our core and for MicroRaft in alternating rounds of the
- * same process. Medians are printed, with the goals.
+ * One group of three replicas (W1) and 100 such groups (W2): entries committed and applied per
+ * second, and CPU per entry, by one thread in virtual time, for our core and for MicroRaft in
+ * alternating rounds of the same process. Medians are printed, with the goals.
  *
  * <p>CPU time is the whole process's, garbage collection and compilation included. The goals are
  * judged by entries per second of CPU time: on a machine of one's own that is the wall-clock rate

@@ -96,7 +96,7 @@ public final class SweepRunner {
                         write(sweep, file, folder);
                         report = Optional.of(folder.told(SweepFiles.PAGE, isAlone));
                     } finally {
-                        // What was found is told on a full disk, too.
+                        // Print the findings even if the disk is full.
                         print(sweep, report, console, driver.wallNanos());
                     }
                     return sweep.isPartial() ? ExitCode.INTERRUPTED : exitCode(sweep);

@@ -98,7 +98,7 @@ public final class Driver {
      *
      * @param listening runs once workers can join
      * @param made gets a run of this process, on the thread that made it
-     * @param received has a worker's run safe before the worker is told so; takes no run's time
+     * @param received stores a worker's run before it is acknowledged; must be quick
      * @param settled gets the same run later, and may take long
      */
     public record Listener(
@@ -250,7 +250,7 @@ public final class Driver {
         impossible = impossible.or(() -> Optional.of("draws: " + drawn.getMessage()));
     }
 
-    /** Adds a run to the results and passes it on: one thread at a time, whoever made it. */
+    /** Adds a local or remote run to the results and passes it on, one thread at a time. */
     public synchronized void keep(SwarmRun run, Consumer<SwarmRun> kept) {
         runs.add(run);
         failed += run.verdict() == SwarmRun.Verdict.BROKEN ? 1 : 0;

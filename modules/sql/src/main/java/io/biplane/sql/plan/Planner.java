@@ -241,7 +241,7 @@ public final class Planner {
                                 : Optional.empty());
     }
 
-    /** It is read anew for each batch, so it keeps no rows. */
+    /** It is read again for each batch, so it keeps no rows. */
     private PlanNode lookedUpSide(Rel rel, List<Scalar> conditions) {
         return repetition.within(false, () -> plan(rel, conditions));
     }
