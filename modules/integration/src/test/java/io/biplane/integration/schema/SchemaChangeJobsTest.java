@@ -151,16 +151,22 @@ class SchemaChangeJobsTest {
 
     @Test
     @Tag("slow")
-    void when_aTruncatedTableIsRestored_then_onlyItsNewRowsCount() {
+    void when_indexesHaveBeenDropped_then_backupsAndRestoresLeaveThemOut() {
         run("TRUNCATE t");
         run("INSERT INTO t VALUES (1, 1), (2, 2)");
         run("CREATE DATABASE copy");
 
         assertThat(run("BACKUP TABLE t INTO 's3://backups/t'").get(0))
-                .contains("succeeded, 1.0, 2, ");
+                .as("rows, and no entries of the dropped primary index")
+                .contains("succeeded, 1.0, 2, 0, ");
+        run("CREATE INDEX gone ON t (v)");
+        run("CREATE INDEX kept ON t (v DESC)");
+        run("DROP INDEX t@gone");
+        assertThat(run("BACKUP TABLE t INTO LATEST IN 's3://backups/t'").get(0))
+                .contains("succeeded, 1.0, 0, 2, ");
         assertThat(run("RESTORE TABLE t FROM LATEST IN 's3://backups/t' WITH into_db = 'copy'")
                         .get(0))
-                .contains("succeeded, 1.0, 2, 0, ");
+                .contains("succeeded, 1.0, 2, 2, ");
         assertThat(run("SELECT k FROM copy.t")).containsExactly("[1]", "[2]");
     }
 

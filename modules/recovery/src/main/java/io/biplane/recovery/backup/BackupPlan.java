@@ -26,6 +26,7 @@ import java.util.TreeMap;
  * @param start zero for a full backup
  * @param introduced the tables that are exported in full, since no previous backup has them
  * @param primaryIndexes by table, the id of its primary index if that has been replaced
+ * @param dropped spans of dropped indexes, which are left out
  */
 public record BackupPlan(
         String uri,
@@ -36,9 +37,17 @@ public record BackupPlan(
         Timestamp end,
         boolean hasRevisionHistory,
         SortedSet<Long> introduced,
-        SortedMap<Long, Long> primaryIndexes) {
-    /** Format 1 has no {@link #primaryIndexes}. */
-    private static final int FORMAT = 2;
+        SortedMap<Long, Long> primaryIndexes,
+        List<Span> dropped) {
+    /** Format 1 has no {@link #primaryIndexes}, and formats 1 and 2 have no {@link #dropped}. */
+    private static final int FORMAT = 3;
+
+    /** The parts of a table that are exported. */
+    List<Span> exported(long tableId) {
+        SpanSet skipped = new SpanSet();
+        dropped.stream().filter(coverage.span(tableId)::contains).forEach(skipped::add);
+        return skipped.missing(coverage.span(tableId));
+    }
 
     /** The versions of a table that the backup holds. */
     BulkKv.Window window(long tableId) {
@@ -65,15 +74,15 @@ public record BackupPlan(
     }
 
     byte[] encode() {
-        ByteWriter out = new ByteWriter(256)
-                .varint(primaryIndexes.isEmpty() ? 1 : FORMAT)
-                .text(uri);
+        boolean isPlain = primaryIndexes.isEmpty() && dropped.isEmpty();
+        ByteWriter out = new ByteWriter(256).varint(isPlain ? 1 : FORMAT).text(uri);
         coverage.write(out);
         out.text(full).text(previous).timestamp(start).timestamp(end).bool(hasRevisionHistory);
         Fields.writeIds(out, introduced);
-        if (!primaryIndexes.isEmpty()) {
+        if (!isPlain) {
             out.varint(primaryIndexes.size());
             primaryIndexes.forEach((table, index) -> out.varint(table).varint(index));
+            out.list(dropped, out::varSpan);
         }
         return out.toBytes();
     }
@@ -95,7 +104,8 @@ public record BackupPlan(
                 in.timestamp(),
                 in.bool(),
                 Fields.readIds(in),
-                format == 1 ? new TreeMap<>() : readPrimaryIndexes(in));
+                format == 1 ? new TreeMap<>() : readPrimaryIndexes(in),
+                format < 3 ? List.of() : in.list(in::varSpan));
     }
 
     private static SortedMap<Long, Long> readPrimaryIndexes(ByteReader in) {

@@ -3,8 +3,11 @@ package io.biplane.recovery.backup;
 import io.biplane.base.async.Promise;
 import io.biplane.base.id.ClusterVersion;
 import io.biplane.base.id.TenantId;
+import io.biplane.base.key.Key;
+import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.KeyVersion;
+import io.biplane.kv.keys.TenantKeys;
 import io.biplane.recovery.collection.BackupCollection;
 import io.biplane.recovery.collection.Chain;
 import io.biplane.recovery.collection.Features;
@@ -19,6 +22,7 @@ import io.biplane.recovery.storage.ImplicitAccess;
 import io.biplane.settings.registry.Setting;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.sql.ast.BackupStatement;
+import io.biplane.sql.catalog.CatalogSnapshot;
 import io.biplane.sql.catalog.SearchPath;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlError;
@@ -43,11 +47,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 
 /** Turns a BACKUP statement into a job. It changes nothing until the job is created. */
 public final class BackupPlanner {
     private static final Setting<Boolean> IS_ENABLED =
             Setting.bool("feature.backup.enabled", SettingScope.APPLICATION);
+
+    /**
+     * Earlier releases leave out dropped indexes. Source: cockroachdb/cockroach#62572 and #160309;
+     * the release is inferred from the date of the latter.
+     */
+    private static final ClusterVersion EXPORTS_WHOLE_TABLES = new ClusterVersion(26, 2);
 
     private final ControlContext context;
 
@@ -222,7 +233,8 @@ public final class BackupPlanner {
                     chain.ifPresent(found -> introduced.removeAll(
                             found.last().manifest().coverage().tables()));
                     TreeMap<Long, Long> primaryIndexes = new TreeMap<>();
-                    Metadata.catalog(Versions.liveAt(descriptors, end)).tables().stream()
+                    CatalogSnapshot catalog = Metadata.catalog(Versions.liveAt(descriptors, end));
+                    catalog.tables().stream()
                             .filter(table -> table.primaryIndexId() != KeyEncoding.PRIMARY_INDEX_ID)
                             .forEach(table ->
                                     primaryIndexes.put(table.id(), table.primaryIndexId()));
@@ -235,13 +247,32 @@ public final class BackupPlanner {
                             end,
                             statement.hasRevisionHistory(),
                             introduced,
-                            primaryIndexes);
+                            primaryIndexes,
+                            statement.hasRevisionHistory()
+                                            || source.version().isAtLeast(EXPORTS_WHOLE_TABLES)
+                                    ? List.of()
+                                    : droppedIndexes(catalog, coverage));
                     return new Planned(
                             plan,
                             Unparser.unparse(statement.into(
                                     chain.map(found -> "/" + found.full().folder()),
                                     collection.uri())));
                 });
+    }
+
+    /** A table with a pending change is exported whole, because the change may be undone. */
+    private static List<Span> droppedIndexes(CatalogSnapshot catalog, Coverage coverage) {
+        Key prefix = TenantKeys.prefix(coverage.tenant());
+        return catalog.tables().stream()
+                .filter(table ->
+                        coverage.tables().contains(table.id()) && table.change().isEmpty())
+                .flatMap(table -> LongStream.range(
+                                KeyEncoding.PRIMARY_INDEX_ID, table.nextIndexId())
+                        .filter(id -> id != table.primaryIndexId()
+                                && table.indexes().stream().noneMatch(index -> index.id() == id))
+                        .mapToObj(id -> KeyEncoding.indexPrefix(prefix, table.id(), id)))
+                .map(start -> new Span(start, start.prefixEnd()))
+                .toList();
     }
 
     /** A whole database includes the tables that it had at any time that can be restored. */

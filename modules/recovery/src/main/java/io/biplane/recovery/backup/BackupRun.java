@@ -74,10 +74,10 @@ final class BackupRun {
                     ranges.forEach(range -> borders.add(range.span().start()));
                     List<Piece> pieces = new ArrayList<>();
                     for (long table : coverage.tables()) {
-                        for (Span missing : state.missing(coverage.span(table))) {
-                            SpanSet.cut(missing, borders)
-                                    .forEach(span -> pieces.add(new Piece(table, span)));
-                        }
+                        plan.exported(table).stream()
+                                .flatMap(span -> state.missing(span).stream())
+                                .flatMap(missing -> SpanSet.cut(missing, borders).stream())
+                                .forEach(span -> pieces.add(new Piece(table, span)));
                     }
                     return pieces;
                 });
