@@ -1,5 +1,7 @@
 package io.biplane.junit.instance;
 
+import static java.util.Objects.requireNonNull;
+
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.extension.ExecutableInvoker;
 import org.junit.jupiter.api.extension.Extension;
@@ -63,7 +65,9 @@ public final class Extensions {
                         Stream.class)
                 .orElseThrow();
         replaceByStandIns(
-                registry, ReflectionSupport.invokeMethod(child, null, registry, Stream.empty()));
+                registry,
+                requireNonNull(
+                        ReflectionSupport.invokeMethod(child, null, registry, Stream.empty())));
         return StandIn.activate();
     }
 
@@ -106,7 +110,7 @@ public final class Extensions {
         }
         Method getter =
                 ReflectionSupport.findMethod(entry.getClass(), "getExtension").orElseThrow();
-        return ((Optional<?>) ReflectionSupport.invokeMethod(getter, entry))
+        return ((Optional<?>) requireNonNull(ReflectionSupport.invokeMethod(getter, entry)))
                 .map(Extension.class::cast);
     }
 
@@ -140,7 +144,7 @@ public final class Extensions {
                         .orElseThrow(),
                 registry,
                 Extension.class);
-        return all.stream().map(Extension.class::cast).toList();
+        return requireNonNull(all).stream().map(Extension.class::cast).toList();
     }
 
     private static Object field(Object owner, String name) {
