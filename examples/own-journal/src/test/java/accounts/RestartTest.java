@@ -42,6 +42,8 @@ class RestartTest {
                 // It does not live for long.
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
+                // On a busy machine Akka would print a warning among the answers.
+                "-Dakka.logger-startup-timeout=60s",
                 "-cp",
                 System.getProperty("java.class.path"),
                 "accounts.Main",
