@@ -63,6 +63,11 @@ public final class Redirect {
         if (!SimSocketFactory.class.getName().equals(parsed.getProperty("socketFactory"))) {
             parsed.putAll(target(turns));
         }
+        // In the cluster, admin is a role that cannot log in.
+        if (HOST.equals(parsed.getProperty("PGHOST"))
+                && "admin".equalsIgnoreCase(parsed.getProperty("user"))) {
+            parsed.setProperty("user", "root");
+        }
         Object virtualCluster = parsed.remove(JdbcAddress.VIRTUAL_CLUSTER);
         if (virtualCluster != null) {
             // Of two options that name a virtual cluster, the later one counts.
