@@ -1,6 +1,8 @@
 package io.biplane.spring;
 
+import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
+import org.springframework.mock.web.MockHttpServletRequest;
 import jakarta.servlet.FilterRegistration;
 import jakarta.servlet.Servlet;
 import jakarta.servlet.ServletException;
@@ -24,6 +26,8 @@ import java.util.ArrayList;
 import java.util.EventListener;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
@@ -60,6 +64,9 @@ final class NoWebServer extends MockServletContext {
         DefaultMockMvcBuilder builder = MockMvcBuilders.webAppContextSetup(context)
                 .defaultRequest(MockMvcRequestBuilders.get("/").contextPath(getContextPath()))
                 .addFilter((request, response, chain) -> {
+                    if (request.getDispatcherType() == DispatcherType.REQUEST) {
+                        Multipart.parse((MockHttpServletRequest) request);
+                    }
                     try {
                         chain.doFilter(request, response);
                     } catch (ServletException | RuntimeException failed) {
@@ -72,7 +79,15 @@ final class NoWebServer extends MockServletContext {
                     }
                 });
         filters.forEach(filter -> filter.accept(builder));
-        return builder.build();
+        // A server dispatches again when a controller's Callable or future has its result.
+        AtomicReference<MockMvc> mvc = new AtomicReference<>();
+        builder.alwaysDo(result -> {
+            if (result.getRequest().isAsyncStarted()) {
+                Objects.requireNonNull(mvc.get()).perform(MockMvcRequestBuilders.asyncDispatch(result));
+            }
+        });
+        mvc.set(builder.build());
+        return Objects.requireNonNull(mvc.get());
     }
 
     @Override
