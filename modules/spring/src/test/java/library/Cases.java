@@ -50,6 +50,7 @@ import org.springframework.boot.webtestclient.autoconfigure.AutoConfigureWebTest
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.test.context.TestPropertySource;
@@ -57,11 +58,16 @@ import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 import org.springframework.test.web.reactive.server.WebTestClient;
 import org.springframework.test.web.servlet.client.RestTestClient;
+import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.multipart.MultipartFile;
 import org.testcontainers.postgresql.PostgreSQLContainer;
 
+import java.io.IOException;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.sql.Connection;
@@ -69,6 +75,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
@@ -182,6 +189,10 @@ public final class Cases {
                                     "ALTER DATABASE library CONFIGURE ZONE USING gc.ttlseconds = 60");
                     assertThat(sql.query("SELECT * FROM t WHERE k = $1", 1)).isEmpty();
                     sql.transaction("INSERT INTO t VALUES (1)");
+                }
+                try (Connection admin = DriverManager.getConnection("jdbc:postgresql://127.0.0.1:"
+                        + port + "/library?user=admin&sslmode=require")) {
+                    assertThat(identity(admin)).isEqualTo("root@library");
                 }
                 try (Connection reader = DriverManager.getConnection(
                         "jdbc:postgresql://127.0.0.1:" + port + "/library?user=reader")) {
@@ -309,7 +320,7 @@ public final class Cases {
         TestRestTemplate template;
 
         @BiplaneTest(seeds = 1)
-        void test(@Autowired RestTestClient rest, @Autowired WebTestClient web) {
+        void test(@Autowired RestTestClient rest, @Autowired WebTestClient web) throws IOException {
             var answer = template.getForEntity("/sum/2", String.class);
             assertThat(answer.getBody()).isEqualTo("3");
             assertThat(answer.getHeaders().get("Filtered")).containsExactly("yes");
@@ -318,6 +329,23 @@ public final class Cases {
             rest.get().uri("/sum/4").exchange().expectBody(String.class).isEqualTo("5");
             web.get().uri("/sum/5").exchange().expectBody(String.class).isEqualTo("6");
             rest.get().uri("/sum/many").exchange().expectStatus().isEqualTo(500);
+
+            assertThat(template.getForObject("/later/6", String.class)).isEqualTo("7");
+            rest.get().uri("/later/many").exchange().expectStatus().isEqualTo(500);
+            web.get().uri("/later/7").exchange().expectBody(String.class).isEqualTo("8");
+
+            var form = new LinkedMultiValueMap<String, Object>();
+            form.add("title", "Émile");
+            form.add("scan", new ClassPathResource("db/reader.sql"));
+            String filed =
+                    "Émile reader.sql " + new ClassPathResource("db/reader.sql").contentLength();
+            assertThat(template.postForObject("/scans", form, String.class)).isEqualTo(filed);
+            rest.post()
+                    .uri("/scans")
+                    .body(form)
+                    .exchange()
+                    .expectBody(String.class)
+                    .isEqualTo(filed);
         }
     }
 
@@ -332,6 +360,16 @@ public final class Cases {
                 ((HttpServletResponse) response).addHeader("Filtered", "yes");
                 chain.doFilter(request, response);
             };
+        }
+
+        @PostMapping("/scans")
+        String file(@RequestParam String title, @RequestParam MultipartFile scan) {
+            return title + " " + scan.getOriginalFilename() + " " + scan.getSize();
+        }
+
+        @GetMapping("/later/{n}")
+        Callable<String> later(@PathVariable String n) {
+            return () -> sum(n);
         }
 
         @GetMapping("/sum/{n}")

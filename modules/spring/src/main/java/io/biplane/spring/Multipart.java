@@ -25,13 +25,17 @@ final class Multipart {
         if (body == null || !type.startsWith(MediaType.MULTIPART_FORM_DATA_VALUE)) {
             return;
         }
-        String boundary = MediaType.parseMediaType(type).getParameters().getOrDefault("boundary", "");
+        String boundary =
+                MediaType.parseMediaType(type).getParameters().getOrDefault("boundary", "");
         // This charset has one character for each byte.
         String[] parts = ("\r\n" + new String(body, ISO_8859_1))
                 .split(Pattern.quote("\r\n--" + boundary.replace("\"", "")), -1);
         for (int i = 1; i < parts.length - 1; i++) {
             String[] halves = parts[i].split("\r\n\r\n", 2);
-            add(request, new String(halves[0].getBytes(ISO_8859_1), UTF_8), halves[1].getBytes(ISO_8859_1));
+            add(
+                    request,
+                    new String(halves[0].getBytes(ISO_8859_1), UTF_8),
+                    halves[1].getBytes(ISO_8859_1));
         }
     }
 

@@ -2,7 +2,6 @@ package io.biplane.spring;
 
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
-import org.springframework.mock.web.MockHttpServletRequest;
 import jakarta.servlet.FilterRegistration;
 import jakarta.servlet.Servlet;
 import jakarta.servlet.ServletException;
@@ -14,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.io.FileSystemResourceLoader;
+import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockServletContext;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
@@ -83,7 +83,8 @@ final class NoWebServer extends MockServletContext {
         AtomicReference<MockMvc> mvc = new AtomicReference<>();
         builder.alwaysDo(result -> {
             if (result.getRequest().isAsyncStarted()) {
-                Objects.requireNonNull(mvc.get()).perform(MockMvcRequestBuilders.asyncDispatch(result));
+                Objects.requireNonNull(mvc.get())
+                        .perform(MockMvcRequestBuilders.asyncDispatch(result));
             }
         });
         mvc.set(builder.build());
