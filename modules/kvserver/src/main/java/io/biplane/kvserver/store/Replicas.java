@@ -162,15 +162,17 @@ final class Replicas {
                 bury(descriptor.id(), descriptor.nextReplicaId());
             }
         }
-        checkMemberships();
+        checkMemberships(true);
     }
 
     /**
      * Lets the replicas that know no leader ask whether they still belong to their ranges; and
      * those that are learners for the second time in a row, as they never campaign and so never
      * forget theirs.
+     *
+     * @param withNonVoters whether non-voters count as learners this time
      */
-    void checkMemberships() {
+    void checkMemberships(boolean withNonVoters) {
         Set<RangeId> wereLearners = new TreeSet<>(learners);
         learners.clear();
         for (Hosted known : hosted.values()) {
@@ -181,7 +183,11 @@ final class Replicas {
                     .filter(range -> !range.hasVoterOn(setup.self()))
                     .map(RangeDescriptor::id);
             asLearner.ifPresent(learners::add);
-            boolean staysLearner = asLearner.filter(wereLearners::contains).isPresent();
+            boolean staysLearner = asLearner.filter(wereLearners::contains).isPresent()
+                    && (withNonVoters
+                            || known.descriptor()
+                                    .filter(range -> range.hasNonVoterOn(setup.self()))
+                                    .isEmpty());
             if ((!hasLeader || staysLearner) && known.goneBelow().isEmpty()) {
                 known.ref().tell(Replica.CheckMembership.INSTANCE);
             }

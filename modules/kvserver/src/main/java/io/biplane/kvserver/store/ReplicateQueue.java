@@ -70,6 +70,12 @@ final class ReplicateQueue implements StoreQueue {
     /** When the ranges are looked through next; {@code Long.MAX_VALUE} before the first start. */
     private long dueNanos = Long.MAX_VALUE;
 
+    /**
+     * Non-voters ask all their peers, and the queue runs after each change, so they ask only once
+     * per interval.
+     */
+    private long nonVotersDueNanos;
+
     private record Order(RangeId range, long sinceNanos) {}
 
     private record Repair(RangeId range, ReplicaChange change) {}
@@ -217,7 +223,11 @@ final class ReplicateQueue implements StoreQueue {
     public void run(long nowNanos) {
         dueNanos = nowNanos + intervalNanos();
         scan(nowNanos);
-        replicas.checkMemberships();
+        boolean withNonVoters = nowNanos >= nonVotersDueNanos;
+        if (withNonVoters) {
+            nonVotersDueNanos = nowNanos + intervalNanos();
+        }
+        replicas.checkMemberships(withNonVoters);
     }
 
     /** Orders the most urgent repair; of equal ones, that whose turn it is. */
