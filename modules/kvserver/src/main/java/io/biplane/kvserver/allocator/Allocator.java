@@ -27,6 +27,8 @@ public final class Allocator {
     private final SpanConfig config;
     private final Layout layout;
     private final List<StoreDescriptor> voters;
+    private final Fit.Wants ofVoters;
+    private final Fit.Wants ofAll;
 
     /** One replica in the role of another, and how well the range fits then. */
     private record Swap(
@@ -47,6 +49,8 @@ public final class Allocator {
         this.config = config;
         this.layout = Layout.of(range, pool);
         this.voters = layout.voters();
+        this.ofVoters = new Fit.Wants(config.voterConstraints());
+        this.ofAll = new Fit.Wants(config.constraints());
     }
 
     /**
@@ -90,14 +94,14 @@ public final class Allocator {
                 .or(() -> present.unmetVoters() == 0
                         ? Optional.empty()
                         : best(
-                                swaps(fit -> fit.unmetVoters() < present.unmetVoters()),
+                                swaps(false, fit -> fit.unmetVoters() < present.unmetVoters()),
                                 holder,
                                 tried))
                 .or(() -> repairNonVoters(tried))
                 .or(() -> present.meetsConstraints()
                         ? Optional.empty()
                         : best(
-                                swaps(fit -> Fit.BY_CONSTRAINTS.compare(fit, present) < 0),
+                                swaps(true, fit -> Fit.BY_CONSTRAINTS.compare(fit, present) < 0),
                                 holder,
                                 tried))
                 .or(() -> best(spreadingSwaps(), holder, tried));
@@ -367,7 +371,7 @@ public final class Allocator {
         }
         Fit present = fit(layout);
         int leaseRank = leaseRank(voters);
-        return swaps(fit -> fit.compareTo(present) <= 0).stream()
+        return swaps(true, fit -> fit.compareTo(present) <= 0).stream()
                 .filter(swap -> leaseRank(swap.after().voters()) <= leaseRank)
                 .filter(swap -> swap.kind() != Kind.DEMOTION || swap.fit().compareTo(present) < 0)
                 .toList();
@@ -375,7 +379,8 @@ public final class Allocator {
 
     // ---- parts
 
-    private List<Swap> swaps(Predicate<Fit> isWanted) {
+    /** @param ofNonVoters whether non-voters may move too */
+    private List<Swap> swaps(boolean ofNonVoters, Predicate<Fit> isWanted) {
         List<Swap> swaps = new ArrayList<>();
         List<StoreDescriptor> targets = voterCandidates();
         for (StoreDescriptor from : voters) {
@@ -391,8 +396,10 @@ public final class Allocator {
                 }
             }
         }
+        List<StoreDescriptor> others =
+                ofNonVoters && !layout.nonVoters().isEmpty() ? nonVoterCandidates() : List.of();
         for (StoreDescriptor from : layout.nonVoters()) {
-            nonVoterCandidates().forEach(to -> swaps.add(swap(from, to, Kind.NON_VOTER)));
+            others.forEach(to -> swaps.add(swap(from, to, Kind.NON_VOTER)));
         }
         swaps.removeIf(swap -> !swap.to().isAvailable() || !isWanted.test(swap.fit()));
         return swaps;
@@ -445,7 +452,7 @@ public final class Allocator {
     }
 
     private Fit fit(Layout candidate) {
-        return Fit.of(candidate, config);
+        return Fit.of(candidate, ofVoters, ofAll);
     }
 
     private int leaseRank(List<StoreDescriptor> stores) {

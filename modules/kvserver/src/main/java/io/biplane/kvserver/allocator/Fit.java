@@ -1,10 +1,13 @@
 package io.biplane.kvserver.allocator;
 
+import io.biplane.base.id.NodeId;
 import io.biplane.settings.zone.Conjunction;
-import io.biplane.settings.zone.SpanConfig;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * How well a layout suits a range. Less is better, and the earlier field decides.
@@ -24,28 +27,52 @@ record Fit(long unmetVoters, long unmet, long sharedVoterTiers, long sharedTiers
     static final Comparator<Fit> BY_SURVIVAL =
             BY_CONSTRAINTS.thenComparingLong(Fit::sharedVoterTiers);
 
-    static Fit of(Layout layout, SpanConfig config) {
+    /** Counts the replicas that some constraints want elsewhere, for many layouts of one range. */
+    static final class Wants {
+        private final List<Conjunction> constraints;
+
+        /** The positions of the constraints that a store satisfies. */
+        private final Map<NodeId, int[]> satisfied = new TreeMap<>();
+
+        Wants(List<Conjunction> constraints) {
+            this.constraints = constraints;
+        }
+
+        private long unmet(List<StoreDescriptor> stores) {
+            if (constraints.isEmpty()) {
+                return 0;
+            }
+            int[] counts = new int[constraints.size()];
+            for (StoreDescriptor store : stores) {
+                for (int each : satisfied.computeIfAbsent(store.node(), _ -> satisfiedBy(store))) {
+                    counts[each]++;
+                }
+            }
+            long unmet = 0;
+            for (int i = 0; i < counts.length; i++) {
+                int replicas = constraints.get(i).replicas();
+                int wanted = replicas == Conjunction.ALL ? stores.size() : replicas;
+                int matching = counts[i];
+                unmet += Math.max(0, wanted - matching);
+            }
+            return unmet;
+        }
+
+        private int[] satisfiedBy(StoreDescriptor store) {
+            return IntStream.range(0, constraints.size())
+                    .filter(i -> store.satisfies(constraints.get(i)))
+                    .toArray();
+        }
+    }
+
+    static Fit of(Layout layout, Wants ofVoters, Wants ofAll) {
         List<StoreDescriptor> all = layout.all();
         long amongVoters = sharedTiers(layout.voters());
         return new Fit(
-                unmet(layout.voters(), config.voterConstraints()),
-                unmet(all, config.constraints()),
+                ofVoters.unmet(layout.voters()),
+                ofAll.unmet(all),
                 amongVoters,
                 layout.nonVoters().isEmpty() ? amongVoters : sharedTiers(all));
-    }
-
-    private static long unmet(List<StoreDescriptor> stores, List<Conjunction> constraints) {
-        long unmet = 0;
-        for (Conjunction conjunction : constraints) {
-            long matching = stores.stream()
-                    .filter(store -> store.satisfies(conjunction))
-                    .count();
-            int wanted = conjunction.replicas() == Conjunction.ALL
-                    ? stores.size()
-                    : conjunction.replicas();
-            unmet += Math.max(0, wanted - matching);
-        }
-        return unmet;
     }
 
     private static long sharedTiers(List<StoreDescriptor> stores) {

@@ -41,6 +41,9 @@ public record ZoneConfig(SortedMap<ZoneField, String> values) {
 
     /** This zone, overridden by the fields that {@code child} sets. */
     public ZoneConfig with(ZoneConfig child) {
+        if (values.isEmpty() || child.values.isEmpty()) {
+            return values.isEmpty() ? child : this;
+        }
         TreeMap<ZoneField, String> next = new TreeMap<>(values);
         next.putAll(child.values);
         return new ZoneConfig(next);

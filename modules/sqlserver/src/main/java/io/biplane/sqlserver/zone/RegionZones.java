@@ -48,28 +48,28 @@ public final class RegionZones {
                 .distinct()
                 .toList();
         int others = config.regions().size() - 1;
-        ZoneConfig zone = ZoneConfig.EMPTY
-                .with(ZoneField.CONSTRAINTS, counted(config.sorted(), 1))
-                .with(
-                        ZoneField.LEASE_PREFERENCES,
-                        preferred.stream()
-                                .map(RegionZones::all)
-                                .collect(Collectors.joining(", ", "[", "]")));
-        return switch (config.goal()) {
+        ZoneConfig sized = switch (config.goal()) {
             case ZONE ->
-                sized(zone, VOTERS_TO_SURVIVE_ZONE, VOTERS_TO_SURVIVE_ZONE + others)
+                sized(VOTERS_TO_SURVIVE_ZONE, VOTERS_TO_SURVIVE_ZONE + others)
                         .with(ZoneField.VOTER_CONSTRAINTS, all(home));
             case REGION ->
                 sized(
-                                zone,
                                 VOTERS_TO_SURVIVE_REGION,
                                 others + 1 + preferred.size() * (VOTERS_PER_REGION - 1))
                         .with(ZoneField.VOTER_CONSTRAINTS, counted(preferred, VOTERS_PER_REGION));
         };
+        // The longest field comes last, since each step parses the fields so far.
+        return sized.with(
+                        ZoneField.LEASE_PREFERENCES,
+                        preferred.stream()
+                                .map(RegionZones::all)
+                                .collect(Collectors.joining(", ", "[", "]")))
+                .with(ZoneField.CONSTRAINTS, counted(config.sorted(), 1));
     }
 
-    private static ZoneConfig sized(ZoneConfig zone, int voters, int replicas) {
-        return zone.with(ZoneField.NUM_VOTERS, Integer.toString(voters))
+    private static ZoneConfig sized(int voters, int replicas) {
+        return ZoneConfig.EMPTY
+                .with(ZoneField.NUM_VOTERS, Integer.toString(voters))
                 .with(ZoneField.NUM_REPLICAS, Integer.toString(Math.max(voters, replicas)));
     }
 
