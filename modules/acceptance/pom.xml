@@ -28,4 +28,46 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <profiles>
+    <!-- Also runs the tests of the other modules that boot clusters, so that the same code is compiled to machine code once.
+         Those tests name their files as "../MODULE/src/test/…", which is right from both folders. -->
+    <profile>
+      <id>one-jvm</id>
+      <properties><tests.parallel>true</tests.parallel></properties>
+      <dependencies>
+        <!-- For the order of the build. -->
+        <dependency><groupId>io.biplane</groupId><artifactId>biplane-integration</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>gather-tests</id><phase>process-test-classes</phase><goals><goal>run</goal></goals>
+                <configuration>
+                  <target>
+                    <sync todir="${project.build.directory}/gathered-tests">
+                      <fileset dir="${project.build.testOutputDirectory}"/>
+                      <fileset dir="../kvserver/target/test-classes" excludes="logback-test.xml"/>
+                      <fileset dir="../testbed/target/test-classes" excludes="logback-test.xml"/>
+                      <fileset dir="../runner/target/test-classes" excludes="logback-test.xml"/>
+                      <fileset dir="../report/target/test-classes" excludes="logback-test.xml"/>
+                      <fileset dir="../search/target/test-classes" excludes="logback-test.xml"/>
+                      <fileset dir="../integration/target/test-classes" excludes="logback-test.xml"/>
+                    </sync>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration><testClassesDirectory>${project.build.directory}/gathered-tests</testClassesDirectory></configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

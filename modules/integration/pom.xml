@@ -22,4 +22,9 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <profiles>
+    <!-- The module "acceptance" runs these tests then. -->
+    <profile><id>one-jvm</id><properties><skipTests>true</skipTests></properties></profile>
+  </profiles>
 </project>

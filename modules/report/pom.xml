@@ -41,4 +41,9 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The module "acceptance" runs these tests then. -->
+    <profile><id>one-jvm</id><properties><skipTests>true</skipTests></properties></profile>
+  </profiles>
 </project>

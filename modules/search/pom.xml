@@ -27,4 +27,9 @@
       </resource>
     </resources>
   </build>
+
+  <profiles>
+    <!-- The module "acceptance" runs these tests then. -->
+    <profile><id>one-jvm</id><properties><skipTests>true</skipTests></properties></profile>
+  </profiles>
 </project>

@@ -1,4 +1,4 @@
 <configuration>
-  <!-- Nodes die here by the hundred, as they are meant to; what a run has to say stands in its result. -->
-  <root level="OFF"/>
+  <!-- No appender, since nodes die here by the hundred. Warnings still reach the logs in a run's folder. -->
+  <root level="WARN"/>
 </configuration>

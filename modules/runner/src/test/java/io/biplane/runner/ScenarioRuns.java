@@ -28,8 +28,8 @@ final class ScenarioRuns {
 
     /** The result of the only bound of a file in {@code src/test/resources/cases}. */
     static ThresholdResult boundOfCase(String name, long seed) throws Exception {
-        ScenarioFile file =
-                ScenarioFile.load(Path.of("src/test/resources/cases", name), Overrides.NONE);
+        ScenarioFile file = ScenarioFile.load(
+                Path.of("../runner/src/test/resources/cases", name), Overrides.NONE);
         return driven(file, seed, Driver.TO_HORIZON).findings().thresholds().get(0);
     }
 

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  * format gets a new folder, made by the statements of the file beside it.
  */
 class StoredBackupsTest extends BackupCluster {
-    private static final Path FORMAT_1 = Path.of("src/test/resources/backups/format-1");
+    private static final Path FORMAT_1 =
+            Path.of("../integration/src/test/resources/backups/format-1");
 
     private void upload(Path folder) throws IOException {
         try (Stream<Path> paths = Files.walk(folder)) {

@@ -106,7 +106,8 @@ class ClientFormatsTest {
 
     @Test
     void when_linesOfACsvFileEndInCarriageReturns_then_allRowsAreCopied() throws IOException {
-        String file = Files.readString(Path.of("src/test/resources/cases/cr-line-ends.csv"));
+        String file = Files.readString(
+                Path.of("../integration/src/test/resources/cases/cr-line-ends.csv"));
 
         assertThat(copy("CSV HEADER", file)).contains("CommandComplete COPY 2");
         assertThat(rows()).containsExactly("[1, a]", "[2, b]");

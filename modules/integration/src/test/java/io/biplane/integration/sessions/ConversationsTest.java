@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * fails.
  */
 class ConversationsTest {
-    private static final Path FOLDER = Path.of("src/test/resources/golden");
+    private static final Path FOLDER = Path.of("../integration/src/test/resources/golden");
     private static final String CLIENTS = "clients";
     /** Differs with what ran before. */
     private static final String INSTANT = "\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d(\\.\\d+)?";

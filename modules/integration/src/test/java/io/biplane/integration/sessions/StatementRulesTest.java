@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 class StatementRulesTest {
     /** Each has a part of the refusal, or {@code allowed}, and a statement. */
     private static List<String[]> rules() throws IOException {
-        return Files.readAllLines(Path.of("src/test/resources/statement-rules.txt")).stream()
+        return Files.readAllLines(Path.of("../integration/src/test/resources/statement-rules.txt"))
+                .stream()
                 .filter(line -> !line.isEmpty() && !line.startsWith("#"))
                 .map(line -> line.split(" +\\| "))
                 .toList();

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * told what it is told alone, and nobody else sees its rows.
  */
 class WireFuzzTest {
-    private static final Path CORPUS = Path.of("src/test/resources/golden/wire");
+    private static final Path CORPUS = Path.of("../integration/src/test/resources/golden/wire");
     private static final String SECRET = "swordfish";
     /** Ignored, or part of a message that is longer than it should be. */
     private static final byte[] FILLER = PostgresMessages.content()

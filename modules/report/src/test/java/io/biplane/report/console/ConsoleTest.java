@@ -312,7 +312,7 @@ class ConsoleTest {
 
     @Test
     void when_aRunIsPrinted_then_itReadsAsTheGoldenFile() throws Exception {
-        Path golden = Path.of("src/test/resources/console/run.txt");
+        Path golden = Path.of("../report/src/test/resources/console/run.txt");
         String printed = print(new Style(false, true));
         if (Boolean.getBoolean("golden.rewrite")) {
             Files.writeString(golden, printed, StandardCharsets.UTF_8);

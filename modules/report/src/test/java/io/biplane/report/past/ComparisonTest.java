@@ -62,7 +62,7 @@ class ComparisonTest {
                 ComparisonText.of(Comparison.of(first, second), new Style(false, true));
 
         String text = String.join("\n", lines).replace(folder.toString(), "STORE") + "\n";
-        Path golden = Path.of("src/test/resources/past/comparison.txt");
+        Path golden = Path.of("../report/src/test/resources/past/comparison.txt");
         if (Boolean.getBoolean("golden.rewrite")) {
             Files.writeString(golden, text);
             fail("rewrote " + golden);
