@@ -7,6 +7,7 @@ import io.biplane.kernel.trace.TraceName;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * A process's hand on the network: messages to named services on other hosts, in order per
@@ -98,10 +99,17 @@ public interface Transport {
      * is no such process or service, or the connection broke because nothing was acknowledged for
      * too long ({@link ConnectionTimeouts}) or one of the two ended it.
      */
-    void onPeerLost(ActorRef<PeerLost> listener);
+    default void onPeerLost(ActorRef<PeerLost> listener) {
+        onPeerLost(_ -> true, listener);
+    }
 
     /** The same for an actor that speaks to one service, and so ignores the refusals of others. */
-    void onPeerLost(String service, ActorRef<PeerLost> listener);
+    default void onPeerLost(String service, ActorRef<PeerLost> listener) {
+        onPeerLost(lost -> lost.service().isEmpty() || lost.service().equals(service), listener);
+    }
+
+    /** The same for the losses that {@code isWanted} accepts at the time when they happen. */
+    void onPeerLost(Predicate<PeerLost> isWanted, ActorRef<PeerLost> listener);
 
     /**
      * A peer's end of connections is gone.

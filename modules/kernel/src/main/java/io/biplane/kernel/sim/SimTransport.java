@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** A process's hand on the simulated network. */
 final class SimTransport implements Transport {
@@ -74,14 +75,9 @@ final class SimTransport implements Transport {
     }
 
     @Override
-    public void onPeerLost(ActorRef<PeerLost> listener) {
-        listeners.add(listener::tell);
-    }
-
-    @Override
-    public void onPeerLost(String service, ActorRef<PeerLost> listener) {
+    public void onPeerLost(Predicate<PeerLost> isWanted, ActorRef<PeerLost> listener) {
         listeners.add(lost -> {
-            if (lost.service().isEmpty() || lost.service().equals(service)) {
+            if (isWanted.test(lost)) {
                 listener.tell(lost);
             }
         });

@@ -55,6 +55,23 @@ class ProcessTest {
     }
 
     @Test
+    void when_aListenerDoesNotWantALoss_then_itGetsNoMessage() {
+        n1.boot(services -> Behaviors.<String>setup(context -> {
+            services.transport()
+                    .onPeerLost(lost -> !lost.service().isEmpty(), Actors.losses(context, seen));
+            return Actors.source(services, "n2");
+        }));
+        n2.boot(services -> Actors.sink(services, (_, _) -> {}));
+        Actors.tell(n1, "hello");
+        simulation.at(100 * MS, n2::kill);
+        simulation.runUntil(200 * MS);
+        assertThat(seen).isEmpty();
+        Actors.tell(n1, "anybody?");
+        simulation.runUntil(300 * MS);
+        assertThat(seen).hasSize(1);
+    }
+
+    @Test
     void when_aPeerLosesPower_then_nobodyHearsOfIt() {
         bootBoth();
         Actors.tell(n1, "hello");

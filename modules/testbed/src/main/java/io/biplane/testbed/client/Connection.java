@@ -136,7 +136,8 @@ final class Connection {
         this.services = services;
         this.config = config;
         this.pause = new ReconnectPause(services.random("reconnect." + config.name()));
-        services.transport().onPeerLost(context.messageAdapter(PeerLost.class, Lost::new));
+        services.transport()
+                .onPeerLost(this::speaksWith, context.messageAdapter(PeerLost.class, Lost::new));
         this.picks = context.messageAdapter(
                 LoadBalancer.Picked.class, picked -> new Picked(picked.attempt(), picked.host()));
     }
@@ -179,10 +180,14 @@ final class Connection {
         return state.node;
     }
 
+    /** All clients share a machine, whose transport reports the losses of each of them. */
+    private boolean speaksWith(PeerLost peer) {
+        return isOpen() && peer.host().equals(state.node);
+    }
+
     /** Whether it is about the session, or the node of the try that is under way. */
     boolean concerns(PeerLost peer) {
-        return state.relay.isPresent()
-                && peer.host().equals(state.node)
+        return speaksWith(peer)
                 && state.session
                         .map(session ->
                                 peer.service().isEmpty() && peer.sessions().include(session))
