@@ -135,13 +135,16 @@ public final class MigrationLint {
         return unreadCount() > 0 ? ExitCode.INCONCLUSIVE : ExitCode.OK;
     }
 
-    /** One node per region is the fastest, and refuses the same statements. Flags can change it. */
+    /**
+     * One node per region with its store on the heap is the fastest, and refuses the same
+     * statements. Flags can change it.
+     */
     private String scenario() {
         List<String> regions = NamedRegions.in(files.values().stream()
                 .flatMap(file -> file.statements().stream())
                 .map(SqlStatement::text));
-        return "scenario: lint\nhorizon: 1s\nclusters: { east: " + NamedRegions.cluster(regions, 1)
-                + " }\n";
+        return "scenario: lint\nhorizon: 1s\nclusters: { east: "
+                + NamedRegions.cluster(regions, 1).replace(" }", ", storage: heap }") + " }\n";
     }
 
     private void apply(Scenario scenario, Optional<String> database) {
