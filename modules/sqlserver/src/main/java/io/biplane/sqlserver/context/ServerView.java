@@ -12,6 +12,7 @@ import io.biplane.settings.registry.SettingNames;
 import io.biplane.settings.registry.SettingScope;
 import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.sql.ddl.CatalogStore;
+import io.biplane.sqlserver.record.JobTable;
 import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.sqlserver.zone.ZoneDefaults;
@@ -44,6 +45,11 @@ public interface ServerView {
 
     /** Reads and writes the descriptors of {@link #tenant}. */
     CatalogStore catalogStore();
+
+    /** Reads and writes the jobs of {@link #tenant}. */
+    default JobTable jobTable() {
+        return new JobTable(tenant());
+    }
 
     /** The nodes of the cluster. */
     AddressBook nodes();

@@ -50,7 +50,7 @@ public final class Jobs {
     public Jobs(ControlContext context, Runnable onWait) {
         this.onWait = onWait;
         this.context = context;
-        this.table = new JobTable(context.server().tenant());
+        this.table = context.server().jobTable();
     }
 
     /** Whether an error says only that the cluster could not serve a request at the time. */

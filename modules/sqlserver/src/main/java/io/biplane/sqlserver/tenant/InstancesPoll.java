@@ -28,6 +28,7 @@ final class InstancesPoll {
     private static final int ROWS_MAX = 10_000;
 
     private final TenantId tenant;
+    private final JobQueue queue;
 
     /** Whether a poll has shown an entry. Until then the scan needs no bound by time. */
     private boolean hasQueue;
@@ -45,6 +46,7 @@ final class InstancesPoll {
 
     InstancesPoll(TenantId tenant) {
         this.tenant = tenant;
+        this.queue = new JobQueue(tenant);
     }
 
     KvRequest request(long nowNanos) {
@@ -66,7 +68,7 @@ final class InstancesPoll {
                         InstanceRecord.decode(row.value()));
             } else {
                 hasQueue = true;
-                due.add(new JobQueue(tenant).read(row.key(), row.value()));
+                due.add(queue.read(row.key(), row.value()));
             }
         }
         long soonNanos = nowNanos + PollPace.LOOKAHEAD.toNanos();

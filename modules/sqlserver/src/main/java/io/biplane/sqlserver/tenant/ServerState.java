@@ -16,6 +16,7 @@ import io.biplane.sqlserver.change.SettingsKnown;
 import io.biplane.sqlserver.context.RemoteAccess;
 import io.biplane.sqlserver.context.ServerView;
 import io.biplane.sqlserver.context.TenantPolicy;
+import io.biplane.sqlserver.record.JobTable;
 import io.biplane.sqlserver.record.TenantRecord;
 import io.biplane.sqlserver.record.UserRecord;
 import io.biplane.sqlserver.zone.ZoneDefaults;
@@ -36,6 +37,7 @@ final class ServerState implements ServerView {
     private final LiveSettings live;
     private final UniqueIds ids;
     private final CatalogStore catalogStore;
+    private final JobTable jobTable;
     private Known known;
     private Phase phase = Phase.STARTING;
 
@@ -69,6 +71,7 @@ final class ServerState implements ServerView {
         this.setup = setup;
         this.record = record;
         this.catalogStore = new CatalogStore(TenantKeys.prefix(record.id()));
+        this.jobTable = new JobTable(record.id());
         this.ids = new UniqueIds(setup);
         this.users = new Users();
         this.known = knownOf(OwnRows.NONE, overrides);
@@ -83,6 +86,11 @@ final class ServerState implements ServerView {
     @Override
     public CatalogStore catalogStore() {
         return catalogStore;
+    }
+
+    @Override
+    public JobTable jobTable() {
+        return jobTable;
     }
 
     Users users() {
