@@ -20,6 +20,9 @@ public final class CatalogSnapshot {
     public static final CatalogSnapshot INITIAL =
             new CatalogSnapshot(DatabaseDescriptor.BUILT_IN, List.of());
 
+    /** About as many passes over the tables as the index of names costs. Our choice. */
+    private static final int SEARCHES_MAX = 10;
+
     private final TreeMap<String, DatabaseDescriptor> databasesByName = new TreeMap<>();
     private final TreeMap<Long, DatabaseDescriptor> databasesById = new TreeMap<>();
 
@@ -29,12 +32,15 @@ public final class CatalogSnapshot {
     private final List<TableDescriptor> tables;
 
     /**
-     * By database id, schema and name. Built at its first use: most snapshots of a schema change
-     * are only asked for an id.
+     * By database id, schema and name. Built when it pays: most snapshots of a schema change are
+     * only asked for an id, or for a name or two.
      */
     private volatile @Nullable SortedMap<
                     Long, SortedMap<String, SortedMap<String, TableDescriptor>>>
             tablesByDatabase;
+
+    /** The lookups of a name that have found no index. A lost update only delays the index. */
+    private int searches;
 
     private final boolean hasSchemas;
 
@@ -96,7 +102,17 @@ public final class CatalogSnapshot {
     }
 
     public Optional<TableDescriptor> table(long databaseId, String schema, String name) {
-        return Optional.ofNullable(byName(databaseId, schema).get(name));
+        if (tablesByDatabase != null || searches++ >= SEARCHES_MAX) {
+            return Optional.ofNullable(byName(databaseId, schema).get(name));
+        }
+        for (TableDescriptor table : given.reversed()) {
+            if (table.name().equals(name)
+                    && table.databaseId() == databaseId
+                    && table.info().schema().equals(schema)) {
+                return Optional.of(table);
+            }
+        }
+        return Optional.empty();
     }
 
     public Optional<TableDescriptor> table(QualifiedName name) {
