@@ -48,8 +48,16 @@ public sealed interface KvRequest {
      *
      * @param maxRows at most so many, at least 1
      * @param reverse from the highest key down
+     * @param known if present, a range that holds the whole span may answer with
+     *     {@link KvResponse.Delta} instead. Only for a forward scan in a batch that neither writes
+     *     nor locks
      */
-    record Scan(Span span, int maxRows, boolean reverse) implements KvRequest {
+    record Scan(Span span, int maxRows, boolean reverse, Optional<KnownRows> known)
+            implements KvRequest {
+        public Scan(Span span, int maxRows, boolean reverse) {
+            this(span, maxRows, reverse, Optional.empty());
+        }
+
         @Override
         public RequestTraits traits() {
             return RequestTraits.ROW_READ;

@@ -26,6 +26,20 @@ public sealed interface KvResponse {
     }
 
     /**
+     * Answer to a scan that names {@link KnownRows}: how all rows of its span differ from those.
+     *
+     * @param written the rows that are new or have another value, in key order
+     * @param removed the keys of those that are gone
+     * @param result names the rows with these changes
+     */
+    record Delta(List<Row> written, List<Key> removed, KnownRows result) implements KvResponse {
+        public Delta {
+            written = List.copyOf(written);
+            removed = List.copyOf(removed);
+        }
+    }
+
+    /**
      * A range as its leaseholder has it.
      *
      * @param keyCount keys with any version
@@ -129,6 +143,7 @@ public sealed interface KvResponse {
         return switch (this) {
             case Value _, Done _ -> 0;
             case Rows page -> page.rows().size();
+            case Delta delta -> (long) delta.written().size() + delta.removed().size();
             case Versions page -> Math.max(page.keysRead(), page.versions().size());
             case FeedPage page -> Math.max(page.keysRead(), page.versions().size());
             case RangeInfo _, Progress _, TxnState _, IntentState _, Waiters _, Locks _ -> 0;

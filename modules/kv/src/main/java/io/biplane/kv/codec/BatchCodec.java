@@ -7,6 +7,7 @@ import io.biplane.base.id.TenantId;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchHeader;
 import io.biplane.kv.api.BatchRequest;
+import io.biplane.kv.api.KnownRows;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.Locking;
 import io.biplane.kv.api.ObservedTimestamp;
@@ -40,6 +41,7 @@ public final class BatchCodec {
     private static final int FEED = 30;
     private static final int REVERT = 17;
     private static final int FENCE = 18;
+    private static final int SCAN_OF_KNOWN = 19;
     private static final int PROBE = 50;
     private static final int QUERY_LOCKS = 51;
 
@@ -100,8 +102,11 @@ public final class BatchCodec {
     private static void write(ByteWriter out, KvRequest request) {
         switch (request) {
             case KvRequest.Get get -> out.u8(GET).varKey(get.key());
-            case KvRequest.Scan scan ->
-                out.u8(SCAN).varSpan(scan.span()).varint(scan.maxRows()).bool(scan.reverse());
+            case KvRequest.Scan scan -> {
+                out.u8(scan.known().isPresent() ? SCAN_OF_KNOWN : SCAN);
+                out.varSpan(scan.span()).varint(scan.maxRows()).bool(scan.reverse());
+                scan.known().ifPresent(known -> write(out, known));
+            }
             case KvRequest.Put put -> out.u8(PUT).varKey(put.key()).varBytes(put.value());
             case KvRequest.Delete delete -> out.u8(DELETE).varKey(delete.key());
             case KvRequest.PutIfAbsent put ->
@@ -175,6 +180,14 @@ public final class BatchCodec {
         out.varint(id.coordinator()).signedVarint(id.incarnation()).varint(id.sequence());
     }
 
+    static void write(ByteWriter out, KnownRows known) {
+        out.timestamp(known.at()).i64(known.digest());
+    }
+
+    static KnownRows readKnown(ByteReader in) {
+        return new KnownRows(in.timestamp(), in.i64());
+    }
+
     static TxnId readId(ByteReader in) {
         return new TxnId(in.varint32(), in.signedVarint(), in.varint());
     }
@@ -223,6 +236,9 @@ public final class BatchCodec {
         return switch (kind) {
             case GET -> new KvRequest.Get(in.varKey());
             case SCAN -> new KvRequest.Scan(in.varSpan(), in.varint32(), in.bool());
+            case SCAN_OF_KNOWN ->
+                new KvRequest.Scan(
+                        in.varSpan(), in.varint32(), in.bool(), Optional.of(readKnown(in)));
             case PUT -> new KvRequest.Put(in.varKey(), in.varBytes());
             case DELETE -> new KvRequest.Delete(in.varKey());
             case PUT_IF_ABSENT -> new KvRequest.PutIfAbsent(in.varKey(), in.varBytes());

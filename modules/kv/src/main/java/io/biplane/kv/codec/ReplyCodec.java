@@ -43,6 +43,7 @@ public final class ReplyCodec {
     private static final int RANGE_INFO = 4;
     private static final int VERSIONS = 5;
     private static final int PROGRESS = 6;
+    private static final int DELTA = 7;
     private static final int FEED_PAGE = 30;
     private static final int TXN_STATE = 40;
     private static final int INTENT_STATE = 41;
@@ -113,8 +114,12 @@ public final class ReplyCodec {
         switch (response) {
             case KvResponse.Value value -> writeValue(out.u8(VALUE), value.value());
             case KvResponse.Rows rows -> {
-                out.u8(ROWS).list(rows.rows(), row -> out.varKey(row.key()).varBytes(row.value()));
+                writeRows(out.u8(ROWS), rows.rows());
                 writeResume(out, rows.resume());
+            }
+            case KvResponse.Delta delta -> {
+                writeRows(out.u8(DELTA), delta.written());
+                BatchCodec.write(out.list(delta.removed(), out::varKey), delta.result());
             }
             case KvResponse.Versions page -> {
                 VersionsCodec.write(out.u8(VERSIONS), page.versions());
@@ -148,6 +153,10 @@ public final class ReplyCodec {
                 writeResume(out, info.firstPadding());
             }
         }
+    }
+
+    private static void writeRows(ByteWriter out, List<KvResponse.Row> rows) {
+        out.list(rows, row -> out.varKey(row.key()).varBytes(row.value()));
     }
 
     private static void writeResume(ByteWriter out, Optional<Key> resume) {
@@ -220,10 +229,9 @@ public final class ReplyCodec {
         int kind = in.u8();
         return switch (kind) {
             case VALUE -> new KvResponse.Value(readValue(in));
-            case ROWS ->
-                new KvResponse.Rows(
-                        in.list(2, () -> new KvResponse.Row(in.varKey(), in.varBytes())),
-                        readResume(in));
+            case ROWS -> new KvResponse.Rows(readRows(in), readResume(in));
+            case DELTA ->
+                new KvResponse.Delta(readRows(in), in.list(in::varKey), BatchCodec.readKnown(in));
             case VERSIONS ->
                 new KvResponse.Versions(
                         VersionsCodec.read(in), readResume(in), in.timestamp(), in.varint32());
@@ -255,6 +263,10 @@ public final class ReplyCodec {
             default ->
                 throw new CorruptDataException(Reason.MALFORMED, "no response of kind " + kind);
         };
+    }
+
+    private static List<KvResponse.Row> readRows(ByteReader in) {
+        return in.list(2, () -> new KvResponse.Row(in.varKey(), in.varBytes()));
     }
 
     private static Optional<Key> readResume(ByteReader in) {

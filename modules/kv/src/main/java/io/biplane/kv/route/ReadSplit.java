@@ -144,7 +144,11 @@ final class ReadSplit {
     private static KvRequest piece(Item item, Span range) {
         if (item.request instanceof KvRequest.Scan scan) {
             Span span = item.left.orElseThrow().intersection(range);
-            return new KvRequest.Scan(span, scan.maxRows() - item.rows.size(), scan.reverse());
+            return new KvRequest.Scan(
+                    span,
+                    scan.maxRows() - item.rows.size(),
+                    scan.reverse(),
+                    scan.known().filter(_ -> span.equals(scan.span())));
         }
         return item.request.within(item.left.orElseThrow().intersection(range));
     }
@@ -155,8 +159,9 @@ final class ReadSplit {
             Item item = items.get(part.items().get(i));
             KvResponse response = reply.responses().get(i);
             Span asked = part.batch().requests().get(i).span();
-            if (item.request instanceof KvRequest.Scan scan) {
-                absorbRows(item, scan, (KvResponse.Rows) response, asked);
+            if (item.request instanceof KvRequest.Scan scan
+                    && response instanceof KvResponse.Rows rows) {
+                absorbRows(item, scan, rows, asked);
             } else if (item.request instanceof KvRequest.Refresh) {
                 item.left = after(item.left.orElseThrow(), asked.end());
             } else {

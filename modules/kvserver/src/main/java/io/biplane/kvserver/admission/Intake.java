@@ -28,6 +28,7 @@ import io.biplane.settings.registry.RateLimits;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Takes a kv-server's batches through the rate limiter and admission control to their replicas. */
@@ -174,13 +175,17 @@ public final class Intake {
         return bytes;
     }
 
+    private static long bytesOf(List<KvResponse.Row> rows) {
+        return rows.stream()
+                .mapToLong(row -> row.key().length() + DeclaredLength.of(row.value()))
+                .sum();
+    }
+
     private static long readBytes(KvResponse response) {
         return switch (response) {
             case KvResponse.Value(var value) -> value.map(DeclaredLength::of).orElse(0);
-            case KvResponse.Rows(var rows, var _) ->
-                rows.stream()
-                        .mapToLong(row -> row.key().length() + DeclaredLength.of(row.value()))
-                        .sum();
+            case KvResponse.Rows(var rows, var _) -> bytesOf(rows);
+            case KvResponse.Delta delta -> bytesOf(delta.written());
             case KvResponse.Versions page ->
                 page.versions().stream().mapToLong(KeyVersion::bytes).sum();
             case KvResponse.Done _,

@@ -5,6 +5,7 @@ import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.kv.api.BatchReply;
+import io.biplane.kv.api.KnownRows;
 import io.biplane.kv.api.KvRequest;
 import io.biplane.kv.api.KvResponse;
 import io.biplane.storage.engine.Engine;
@@ -156,12 +157,34 @@ final class Pass {
         Span span = scan.span();
         NavigableMap<Key, Optional<byte[]>> own =
                 written.subMap(span.start(), true, span.end(), false);
+        Optional<KvResponse> delta = scan.known().flatMap(known -> delta(span, known));
+        if (delta.isPresent()) {
+            return onScanned(span, delta.get());
+        }
         ScanLimits limits = new ScanLimits((long) scan.maxRows() + own.size(), SCAN_BYTES_MAX);
         ScanResult found = scan.reverse()
                 ? engine.scanReverse(span, readAt, limits)
                 : engine.scan(span, readAt, limits);
         KvResponse.Rows rows = ScanMerge.merge(scan, found, own);
-        Span scanned = ScanMerge.scanned(scan, rows);
+        return onScanned(ScanMerge.scanned(scan, rows), rows);
+    }
+
+    private Optional<KvResponse> delta(Span span, KnownRows known) {
+        return engine.delta(span, known.at(), known.digest(), readAt).map(delta -> {
+            List<KvResponse.Row> rows = new ArrayList<>();
+            List<Key> removed = new ArrayList<>();
+            for (Version version : delta.versions()) {
+                if (version.tombstone()) {
+                    removed.add(version.key());
+                } else {
+                    rows.add(new KvResponse.Row(version.key(), version.value()));
+                }
+            }
+            return new KvResponse.Delta(rows, removed, new KnownRows(readAt, delta.digest()));
+        });
+    }
+
+    private Optional<BatchReply> onScanned(Span scanned, KvResponse rows) {
         if (uncertainTo.isAfter(readAt)) {
             Optional<Key> changed = engine.firstChanged(scanned, readAt, uncertainTo);
             if (changed.isPresent()) {

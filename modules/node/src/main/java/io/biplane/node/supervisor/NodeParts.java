@@ -13,6 +13,7 @@ import io.biplane.kv.address.AddressBook;
 import io.biplane.kv.address.NodeDescriptor;
 import io.biplane.kv.config.NodeView;
 import io.biplane.kv.identity.ProcessIds;
+import io.biplane.kv.keys.TenantKeys;
 import io.biplane.kv.route.KvClient;
 import io.biplane.kv.route.KvClientSetup;
 import io.biplane.kvserver.liveness.NodeLiveness;
@@ -65,6 +66,7 @@ import io.biplane.sqlserver.port.PostgresPort;
 import io.biplane.sqlserver.system.ControlState;
 import io.biplane.sqlserver.tenant.TenantServerSetup;
 import io.biplane.sqlserver.tenant.VirtualClusters;
+import io.biplane.sqlserver.transaction.CatalogRows;
 import io.biplane.sqlserver.transaction.DescriptorLeases;
 import io.biplane.sqlserver.transaction.KvPort;
 import io.biplane.sqlserver.zone.ZoneDefaults;
@@ -243,7 +245,8 @@ final class NodeParts {
                 maxOffsetNanos(),
                 ids,
                 DescriptorLeases.NONE,
-                clock.settings()::current);
+                clock.settings()::current,
+                new CatalogRows(TenantKeys.prefix(TenantId.SYSTEM)));
     }
 
     private ControlPlaneCoordinator.Setup coordinatorSetup(ActorRef<ControlWatch.Command> watch) {

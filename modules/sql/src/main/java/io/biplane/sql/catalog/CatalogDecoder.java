@@ -31,6 +31,11 @@ public final class CatalogDecoder {
         List<TableDescriptor> tables = new ArrayList<>(values.size());
         int next = 0;
         for (byte[] value : values) {
+            if (next < last.size() && last.get(next).bytes() == value) {
+                decoded.add(last.get(next));
+                tables.add(last.get(next++).table());
+                continue;
+            }
             if (!DescriptorCodec.isTable(value)) {
                 databases.add(value);
                 continue;
@@ -40,7 +45,7 @@ public final class CatalogDecoder {
                 next++;
             }
             Decoded one = next < last.size() && Arrays.equals(last.get(next).bytes(), value)
-                    ? last.get(next++)
+                    ? new Decoded(value, last.get(next++).table())
                     : new Decoded(value, DescriptorCodec.decode(value));
             decoded.add(one);
             tables.add(one.table());

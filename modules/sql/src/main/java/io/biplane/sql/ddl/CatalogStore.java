@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * repeated loads are cheaper with the same store.
  */
 public final class CatalogStore {
-    /** Our choice: each SQL server reads all descriptors in one batch, every second. */
+    /** Our choice: each SQL server holds all descriptors, and first reads them in one batch. */
     public static final int TABLES_MAX = 10_000;
 
     /** Our choice, for the same reason. */
@@ -45,8 +45,6 @@ public final class CatalogStore {
     /** Most rows among the descriptors: a dropped built-in database keeps one. */
     public static final int DESCRIPTORS_MAX =
             TABLES_MAX + DATABASES_MAX + DatabaseDescriptor.BUILT_IN.size();
-
-    private static final int PAGE_ROWS = 1_000;
 
     /** In the namespace, in place of an id: the last object of that name was dropped. */
     private static final long DROPPED = 0;
@@ -85,7 +83,7 @@ public final class CatalogStore {
         List<byte[]> values = new ArrayList<>();
         return Async.pages(
                         CatalogKeys.descriptors(tenantPrefix),
-                        span -> transaction.scan(span, PAGE_ROWS, false).map(page -> {
+                        span -> transaction.scan(span, DESCRIPTORS_MAX, false).map(page -> {
                             page.rows().forEach(row -> values.add(row.value()));
                             return page.resume();
                         }))

@@ -51,6 +51,7 @@ import io.biplane.sqlserver.session.SessionProtocol;
 import io.biplane.sqlserver.session.SessionSetup;
 import io.biplane.sqlserver.timer.PollPace;
 import io.biplane.sqlserver.timer.Timers;
+import io.biplane.sqlserver.transaction.CatalogRows;
 import io.biplane.sqlserver.transaction.KvPort;
 
 import java.time.Duration;
@@ -127,6 +128,9 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
         ActorRef<KvClient.Command> client = context.spawn(
                 setup.storage().client().apply(tenant.id(), state.live()), "kv-client");
         this.leases = new LeaseManager(setup, state, parent.commits(), this::renewInstance);
+        // A reader's SQL sees the tables and the catalog of its standby.
+        Key tenantPrefix = KeyEncoding.tenantPrefix(
+                tenant.replication().readerOf().orElse(tenant.id()).value());
         KvPort.Setup ports = new KvPort.Setup(
                 tenant.id(),
                 tenant.epoch(),
@@ -135,7 +139,8 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                 setup.storage().maxOffsetNanos(),
                 setup.storage().ids(),
                 leases,
-                state::settings);
+                state::settings,
+                new CatalogRows(tenantPrefix));
         this.kv = new KvPort(
                 ports,
                 context.messageAdapter(BatchAnswer.class, TenantServerProtocol.KvAnswered::new));
@@ -146,9 +151,6 @@ public final class TenantServer extends AbstractBehavior<TenantServerProtocol.Co
                         CoordinatorClient.Answer.class,
                         TenantServerProtocol.CoordinatorAnswered::new));
         NodeEnvironment environment = new NodeEnvironment(setup, state, leases);
-        // A reader's SQL sees the tables and the catalog of its standby.
-        Key tenantPrefix = KeyEncoding.tenantPrefix(
-                tenant.replication().readerOf().orElse(tenant.id()).value());
         TenantSql sql = TenantSql.create(
                 new TenantIdentity(tenant.id().value(), tenant.name()), tenantPrefix, environment);
         this.registry = new FlowRegistry(

@@ -66,6 +66,10 @@ public final class DescriptorVersions {
         List<Row> old = earlier.rows;
         int next = 0;
         for (Row row : rows) {
+            if (next < old.size() && old.get(next) == row) {
+                next++;
+                continue;
+            }
             while (next < old.size() && old.get(next).key().compareTo(row.key()) < 0) {
                 next++;
             }

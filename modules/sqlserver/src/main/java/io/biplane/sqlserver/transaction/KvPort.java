@@ -89,6 +89,7 @@ public final class KvPort implements KvConnection {
      * @param ids names transactions
      * @param leases by which transactions write to tables
      * @param settings those that count now
+     * @param catalog shortens the scans of the descriptors
      */
     public record Setup(
             TenantId tenant,
@@ -98,9 +99,11 @@ public final class KvPort implements KvConnection {
             long maxOffsetNanos,
             ProcessIds ids,
             DescriptorLeases leases,
-            Supplier<SettingsSnapshot> settings) {
+            Supplier<SettingsSnapshot> settings,
+            CatalogRows catalog) {
         public Setup with(DescriptorLeases own) {
-            return new Setup(tenant, epoch, client, clock, maxOffsetNanos, ids, own, settings);
+            return new Setup(
+                    tenant, epoch, client, clock, maxOffsetNanos, ids, own, settings, catalog);
         }
 
         /** Counts the running actor's CPU time as the tenant's. */
@@ -276,6 +279,10 @@ public final class KvPort implements KvConnection {
     }
 
     Promise<BatchReply> send(BatchRequest batch) {
+        return setup.catalog().send(batch, this::tell);
+    }
+
+    private Promise<BatchReply> tell(BatchRequest batch) {
         long id = ++lastRequestId;
         Promise<BatchReply> promise = Promise.pending();
         pending.put(id, promise);

@@ -10,8 +10,11 @@ import io.biplane.sql.exec.RowPart;
 import io.biplane.sql.exec.ScanPage;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -296,31 +299,29 @@ final class WriteBuffer {
 
     /** The page with this transaction's own writes laid over it. */
     ScanPage overlay(Page page) {
-        TreeMap<Key, byte[]> merged = new TreeMap<>();
-        for (KvResponse.Row row : page.rows()) {
-            merged.put(row.key(), row.value());
-        }
-        Span covered = page.covered();
-        for (Map.Entry<Key, Write> own :
-                writes.subMap(covered.start(), covered.end()).entrySet()) {
-            Optional<byte[]> row = own.getValue()
-                    .over(own.getKey(), Optional.ofNullable(merged.get(own.getKey())));
-            if (row.isPresent()) {
-                merged.put(own.getKey(), row.get());
-            } else {
-                merged.remove(own.getKey());
-            }
-        }
-        List<ScanPage.Pair> pairs = new ArrayList<>();
-        for (Map.Entry<Key, byte[]> entry :
-                (page.reverse() ? merged.descendingMap() : merged).entrySet()) {
-            if (pairs.size() == page.maxRows()) {
-                return new ScanPage(
-                        pairs, rest(page, pairs.get(pairs.size() - 1).key()));
-            }
-            pairs.add(new ScanPage.Pair(entry.getKey(), entry.getValue()));
-        }
-        return new ScanPage(pairs, rest(page));
+        ScanPage stored = page(page);
+        List<ScanPage.Pair> pairs = new ArrayList<>(stored.rows());
+        Comparator<Key> order =
+                page.reverse() ? Comparator.reverseOrder() : Comparator.naturalOrder();
+        NavigableMap<Key, Write> own =
+                writes.subMap(page.covered().start(), true, page.covered().end(), false);
+        (page.reverse() ? own.descendingMap() : own).forEach((key, write) -> {
+            int index = Collections.binarySearch(
+                    pairs,
+                    new ScanPage.Pair(key, new byte[0]),
+                    Comparator.comparing(ScanPage.Pair::key, order));
+            Optional<byte[]> before = index < 0
+                    ? Optional.empty()
+                    : Optional.of(pairs.remove(index).value());
+            write.over(key, before)
+                    .ifPresent(row ->
+                            pairs.add(index < 0 ? -index - 1 : index, new ScanPage.Pair(key, row)));
+        });
+        return pairs.size() > page.maxRows()
+                ? new ScanPage(
+                        pairs.subList(0, page.maxRows()),
+                        rest(page, pairs.get(page.maxRows() - 1).key()))
+                : new ScanPage(pairs, stored.resume());
     }
 
     /** What is left behind the last row when own rows made the page too long. */

@@ -89,6 +89,16 @@ public interface Engine extends AutoCloseable {
     Changes changes(
             Span span, Timestamp after, Timestamp upTo, boolean allRevisions, ScanLimits limits);
 
+    /**
+     * What turns the rows of a span at {@code from} into those at {@code at}, which may be earlier.
+     * Its cost depends on the writes since then. The first call for a span builds an index that
+     * stays, so this is for a few spans that are read often.
+     *
+     * @param digest of the rows that the caller has for {@code from}; 0 for none
+     * @return empty if the engine has other rows for {@code from}, as after garbage collection
+     */
+    Optional<Delta> delta(Span span, Timestamp from, long digest, Timestamp at);
+
     /** The local record of {@code key}. */
     Optional<byte[]> local(Key key);
 

@@ -148,6 +148,11 @@ final class MvccEngine implements Engine {
     }
 
     @Override
+    public Optional<Delta> delta(Span span, Timestamp from, long digest, Timestamp at) {
+        return reader.delta(span, from, digest, at);
+    }
+
+    @Override
     public Optional<byte[]> local(Key key) {
         return volume.local(key);
     }

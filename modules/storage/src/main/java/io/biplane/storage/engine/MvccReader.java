@@ -50,7 +50,7 @@ final class MvccReader {
     }
 
     Optional<Key> firstChanged(Span span, Timestamp after, Timestamp upTo) {
-        for (VersionChain chain : volume.chains(span).values()) {
+        for (VersionChain chain : volume.mayBeWrittenAfter(span, after)) {
             if (changed(chain, after, upTo) && !Padding.isKey(chain.key())) {
                 return Optional.of(chain.key());
             }
@@ -93,6 +93,25 @@ final class MvccReader {
             }
         }
         return new Changes(versions, Optional.empty(), keys);
+    }
+
+    Optional<Delta> delta(Span span, Timestamp from, long digest, Timestamp at) {
+        WriteIndex writes = volume.writeIndex(span);
+        if (writes.digestAt(from) != digest) {
+            return Optional.empty();
+        }
+        List<Version> versions = new ArrayList<>();
+        for (VersionChain chain : writes.writtenAfter(from.min(at))) {
+            int before = chain.indexAtOrBelow(from);
+            int index = chain.indexAtOrBelow(at);
+            if (index != before && WriteIndex.isRow(chain, index)) {
+                volume.cache().read(chain.block());
+                versions.add(volume.store().load(chain.key(), chain.slot(index)));
+            } else if (index != before && WriteIndex.isRow(chain, before)) {
+                versions.add(Version.tombstone(chain.key(), at));
+            }
+        }
+        return Optional.of(new Delta(versions, writes.digestAt(at)));
     }
 
     List<LocalRecord> locals(Span span) {

@@ -14,7 +14,9 @@ import io.biplane.kernel.host.DamagedStoreException;
 import io.biplane.storage.cache.Block;
 import io.biplane.storage.cache.BlockCache;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +36,9 @@ final class MvccVolume implements Damageable, Disposable {
     private final VersionStore store;
     private final TreeMap<Key, VersionChain> versions;
     private final TreeMap<Key, byte[]> locals;
+    /** Of the spans whose deltas have been read. */
+    private final List<WriteIndex> writeIndexes = new ArrayList<>();
+
     private long usedBytes;
     /** Of the process that has the volume open. */
     private BlockCache cache = new BlockCache(BlockCache.BYTES_DEFAULT);
@@ -110,6 +115,40 @@ final class MvccVolume implements Damageable, Disposable {
         return versions.subMap(span.start(), true, span.end(), false);
     }
 
+    /** Built at the first call, and at the first after a version of the span was removed. */
+    WriteIndex writeIndex(Span span) {
+        return existingIndex(span).orElseGet(() -> {
+            writeIndexes.add(new WriteIndex(span, chains(span).values()));
+            return writeIndexes.getLast();
+        });
+    }
+
+    private Optional<WriteIndex> existingIndex(Span span) {
+        for (WriteIndex index : writeIndexes) {
+            if (index.span().equals(span)) {
+                return Optional.of(index);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** In key order, the span's chains that have a version above a time, and perhaps the others. */
+    Collection<VersionChain> mayBeWrittenAfter(Span span, Timestamp after) {
+        Optional<WriteIndex> index = existingIndex(span);
+        return index.isPresent()
+                ? index.get().writtenAfter(after)
+                : chains(span).values();
+    }
+
+    private void insert(VersionChain chain, VersionStore.Slot slot) {
+        chain.insert(slot);
+        for (WriteIndex index : writeIndexes) {
+            if (index.span().contains(chain.key())) {
+                index.onPut(chain, slot.at());
+            }
+        }
+    }
+
     Optional<byte[]> local(Key key) {
         return Optional.ofNullable(locals.get(key));
     }
@@ -172,7 +211,7 @@ final class MvccVolume implements Damageable, Disposable {
         if (chain == null) {
             VersionStore.Slot slot = store.put(version);
             VersionChain added = new VersionChain(key);
-            added.insert(slot);
+            insert(added, slot);
             lay(added, blockFor(key));
             versions.put(key, added);
             usedBytes += added.bytesOf(slot);
@@ -193,7 +232,7 @@ final class MvccVolume implements Damageable, Disposable {
                 drop(chain, present);
             }
             VersionStore.Slot slot = store.put(version);
-            chain.insert(slot);
+            insert(chain, slot);
             usedBytes += chain.bytesOf(slot);
             chain.block().inMemtableOf(cache);
             if (chain.count() == 1) {
@@ -228,6 +267,7 @@ final class MvccVolume implements Damageable, Disposable {
         VersionStore.Slot slot = chain.slot(index);
         store.remove(chain.key(), slot);
         chain.removeAt(index);
+        writeIndexes.removeIf(writes -> writes.span().contains(chain.key()));
         usedBytes -= chain.bytesOf(slot);
     }
 

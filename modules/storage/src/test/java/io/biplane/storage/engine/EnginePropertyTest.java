@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Random batches, reads, syncs, kills and power losses: the engine and {@link ModelEngine} agree on
@@ -29,6 +30,8 @@ import java.util.Optional;
  */
 class EnginePropertyTest {
     private static final Span ALL = new Span(Key.MIN, Key.MAX);
+    private static final Span COPIED =
+            new Span(Key.wrap(new byte[] {'b'}), Key.wrap(new byte[] {'f'}));
     private static final int SEEDS = 12;
     private static final int STEPS = 150;
 
@@ -38,6 +41,11 @@ class EnginePropertyTest {
         FILE
     }
 
+    /** The rows of {@link #COPIED} as deltas have given them. */
+    private record Copy(Timestamp at, long digest, TreeMap<Key, Version> rows) {
+        static final Copy NONE = new Copy(Timestamp.ZERO, 0, new TreeMap<>());
+    }
+
     @TempDir
     Path directory;
 
@@ -45,6 +53,7 @@ class EnginePropertyTest {
     private FakeDisk disk;
     private Engine engine;
     private ModelEngine model;
+    private Copy copy;
     /** State after each batch since the last completed sync began; the first is the durable one. */
     private Deque<ModelEngine> history;
 
@@ -65,6 +74,7 @@ class EnginePropertyTest {
             disk = new FakeDisk();
             engine = open(kind, seed);
             model = new ModelEngine();
+            copy = Copy.NONE;
             history = new ArrayDeque<>(List.of(model.copy()));
             for (int step = 0; step < STEPS; step++) {
                 String what = step(kind, seed);
@@ -217,10 +227,46 @@ class EnginePropertyTest {
         model.locals.forEach((key, value) -> expectedLocals.add(key + "=" + value.hashCode()));
         assertThat(locals).as(when).isEqualTo(expectedLocals);
         compareReads(when);
+        compareDelta(when);
+    }
+
+    /** Any time may have been rewritten since the copy was made, and may follow the new one. */
+    private void compareDelta(String when) {
+        Timestamp time = time();
+        Optional<Delta> delta = engine.delta(COPIED, copy.at(), copy.digest(), time);
+        boolean isIntact = copy.rows().values().stream()
+                .map(Version::toString)
+                .toList()
+                .equals(engine.scan(COPIED, copy.at(), ScanLimits.rows(9)).rows().stream()
+                        .map(Version::toString)
+                        .toList());
+        assertThat(delta.isPresent()).as(when + " delta").isEqualTo(isIntact);
+        if (delta.isEmpty()) {
+            copy = Copy.NONE;
+            return;
+        }
+        TreeMap<Key, Version> rows = new TreeMap<>(copy.rows());
+        for (Version version : delta.get().versions()) {
+            Version before = version.tombstone()
+                    ? rows.remove(version.key())
+                    : rows.put(version.key(), version);
+            assertThat(
+                            before == null
+                                    ? !version.tombstone()
+                                    : version.tombstone() || !before.at().equals(version.at()))
+                    .as(when + " " + version + " is a change")
+                    .isTrue();
+        }
+        assertThat(rows.values().stream()
+                        .map(v -> v.key() + "=" + new String(v.value(), UTF_8))
+                        .toList())
+                .as(when)
+                .isEqualTo(model.scan(COPIED, time));
+        copy = new Copy(time, delta.get().digest(), rows);
     }
 
     private void compareReads(String when) {
-        Span span = span();
+        Span span = random.chance(0.2) ? COPIED : span();
         Timestamp time = time();
         List<String> rows = model.scan(span, time);
         ScanLimits limits = ScanLimits.rows(1 + random.nextInt(4));

@@ -224,6 +224,8 @@ public final class TenantIsolation {
         for (KvResponse response : ok.responses()) {
             if (response instanceof KvResponse.Rows rows) {
                 checkRows(tenant, allowed, rows.rows(), delivery);
+            } else if (response instanceof KvResponse.Delta delta) {
+                checkRows(tenant, allowed, delta.written(), delivery);
             }
         }
     }
