@@ -1,5 +1,6 @@
 @import io.biplane.report.outline.Account
 @import io.biplane.report.outline.Durations
+@import io.biplane.report.outline.FeedWords
 @import io.biplane.report.outline.Headline
 @import io.biplane.report.outline.StreamWords
 @import io.biplane.report.outline.Unmet
@@ -15,6 +16,7 @@
 !{var hasStreams = !result.header().first().streams().isEmpty();}
 !{var regional = page.having(one -> one.traffic().phases().stream().flatMap(phase -> phase.regions().stream()).toList());}
 !{var restored = page.having(one -> one.course().restores());}
+!{var withFeeds = page.having(one -> one.course().feeds());}
 !{var connected = page.having(one -> one.details().connections());}
 @template.page.Page(title = result.header().first().heading().title(), body = @`
 <p class="headline">${Headline.of(result)}</p>
@@ -36,6 +38,7 @@
   @if(!connected.isEmpty())<a href="#connections">Connections</a>@endif
   @if(hasStreams)<a href="#replication">Replication</a>@endif
   @if(!restored.isEmpty())<a href="#restores">Restores</a>@endif
+  @if(!withFeeds.isEmpty())<a href="#changefeeds">Changefeeds</a>@endif
   @if(hasStories)<a href="#story">What happened</a>@endif
   <a href="#expectations">Expectations</a>
   @if(hasOperations)<a href="#phases">Phases</a>@endif
@@ -71,6 +74,14 @@
 @for(var account : restored)
   @for(var restore : account.variant().course().restores())
     <p>${StreamWords.of(restore)}${account.label(" (", ")")}</p>
+  @endfor
+@endfor
+@if(!withFeeds.isEmpty())<h2 id="changefeeds">Changefeeds</h2>@endif
+@for(var account : withFeeds)
+  @if(!account.label().isEmpty())<h3>${account.label()}</h3>@endif
+  @for(var feed : account.variant().course().feeds())
+    <p>${FeedWords.of(feed)}</p>
+    @template.page.FittedChart(TimeAxis.of(variants), axis -> LagPicture.draw(account.variant(), feed, axis))
   @endfor
 @endfor
 @if(hasStories)

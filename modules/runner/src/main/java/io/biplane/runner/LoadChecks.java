@@ -83,6 +83,7 @@ public final class LoadChecks {
                     INDEXES_EQUAL,
                     RESTORES_EQUAL,
                     STANDBY_EQUAL,
+                    CHANGEFEED_GUARANTEES,
                     SQL,
                     VERSION_ORDER ->
                 throw new IllegalArgumentException("not a check of a history: " + check.kind());

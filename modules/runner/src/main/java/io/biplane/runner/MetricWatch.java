@@ -1,5 +1,6 @@
 package io.biplane.runner;
 
+import io.biplane.runner.expect.FeedMeasures;
 import io.biplane.runner.expect.LoadMeasures;
 import io.biplane.scenario.expect.Bound;
 import io.biplane.scenario.expect.LoadMetric;
@@ -70,6 +71,13 @@ final class MetricWatch {
                         .mapToDouble(leg -> world.streams().timestamp(nowNanos).wallNanos()
                                 - leg.replicatedTime().wallNanos())
                         .findFirst();
+            case Metric.OfFeeds metric ->
+                new FeedMeasures(world.feeds().courses(world.simulation().nowNanos() - nowNanos))
+                        .value(
+                                metric,
+                                metric.unit() == Metric.Unit.COUNT
+                                        ? ALL
+                                        : new Samples.Window(nowNanos, nowNanos));
             case Metric.OfEvents events ->
                 OptionalDouble.of(recorder.countSinceZero(events.stateChange()));
             case Metric.RangesWithoutQuorum _ ->

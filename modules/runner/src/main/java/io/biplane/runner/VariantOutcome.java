@@ -12,6 +12,7 @@ import io.biplane.runner.api.VariantResult;
 import io.biplane.runner.api.VariantResult.AfterFaults;
 import io.biplane.runner.audit.Audit;
 import io.biplane.runner.audit.Loss;
+import io.biplane.runner.expect.FeedMeasures;
 import io.biplane.runner.expect.LoadMeasures;
 import io.biplane.runner.expect.StreamMeasures;
 import io.biplane.runner.expect.ThresholdEvaluator;
@@ -26,10 +27,13 @@ import io.biplane.runner.swarm.Disturbances;
 import io.biplane.scenario.expect.ChangeKinds;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.expect.Coverage;
+import io.biplane.scenario.expect.FeedMetric;
+import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.model.Fork;
 import io.biplane.scenario.model.LoadSpec;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.scenario.model.WorkloadSpec;
+import io.biplane.testbed.changefeed.FeedWatch;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.cluster.SimCluster;
 import io.biplane.testbed.cluster.ZoneConformance;
@@ -43,6 +47,7 @@ import io.biplane.testbed.metrics.Scrape;
 import io.biplane.testbed.observe.RunRecorder;
 import io.biplane.testbed.result.ErrorTotal;
 import io.biplane.testbed.result.FaultWindow;
+import io.biplane.testbed.result.FeedCourse;
 import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.OperationTotal;
 import io.biplane.testbed.result.Outcome;
@@ -139,8 +144,13 @@ final class VariantOutcome {
             List<Scrape> scrapes,
             Optional<Explainer> explainer,
             Rehearsal.Results streams,
+            FeedWatch.Results feeds,
             StartRefusals refusals,
             List<String> withoutQuorum) {
+        FeedMeasures feedMeasures() {
+            return new FeedMeasures(feeds.courses());
+        }
+
         StreamMeasures streamMeasures() {
             return new StreamMeasures(streams.courses(), streams.restores());
         }
@@ -176,6 +186,8 @@ final class VariantOutcome {
                         + " check names it; 'default_checks: false' in the load turns them off");
             }
         }
+        Optional<CheckResult> feeds = defaultOfFeeds(seen);
+        feeds.filter(check -> check.outcome() != Outcome.UNKNOWN).ifPresent(checks::add);
         scenario.expectations()
                 .sometimes()
                 .forEach(coverage -> checks.add(coverage(coverage, interrupted)));
@@ -206,6 +218,12 @@ final class VariantOutcome {
             if (UnansweredLoads.nothingWasDue(loads.samples())) {
                 notes.add("no operation of any load was due");
             }
+            feeds.filter(check -> check.outcome() == Outcome.UNKNOWN)
+                    .map(VariantResult.Findings::remarkOn)
+                    .ifPresent(
+                            isSafetyOnly || !needsEvidence(seen.feeds())
+                                    ? remarks::add
+                                    : notes::add);
             audit.ifPresent(end -> checks.addAll(end.checks(List.copyOf(checks))));
             loss.check(thresholds)
                     .ifPresentOrElse(checks::addFirst, () -> loss.remark().ifPresent(remarks::add));
@@ -224,6 +242,29 @@ final class VariantOutcome {
                         steps,
                         List.copyOf(remarks),
                         seen.refusals().notes(checks, steps)));
+    }
+
+    /** Only the run shows whether there is a feed: a migration or an application may create it. */
+    private Optional<CheckResult> defaultOfFeeds(Seen seen) {
+        List<Check> always = scenario.expectations().always();
+        Check check = new Check(
+                Check.Kind.CHANGEFEED_GUARANTEES,
+                Optional.empty(),
+                always.getFirst().position());
+        return seen.feeds().courses().isEmpty() || always.stream().anyMatch(check::isOfSameProperty)
+                ? Optional.empty()
+                : Optional.of(result(check, seen.feeds().guarantees()));
+    }
+
+    /** A sink that keeps nothing has none, and a file may expect that no message arrives. */
+    private boolean needsEvidence(FeedWatch.Results feeds) {
+        return feeds.courses().stream().anyMatch(FeedCourse::isIntoKafka)
+                && scenario.thresholds().stream()
+                        .noneMatch(bound -> bound.metric() instanceof Metric.OfFeeds metric
+                                && metric.metric() == FeedMetric.MESSAGES
+                                && bound.bound()
+                                        .comparison()
+                                        .holds(0, bound.bound().limit()));
     }
 
     /**
@@ -248,6 +289,7 @@ final class VariantOutcome {
 
     private List<Measure> measures(Seen seen) {
         List<Measure> measures = new ArrayList<>(seen.streamMeasures().ofRun(endNanos));
+        measures.addAll(seen.feedMeasures().ofRun(endNanos));
         measures.addAll(LoadMeasures.ofRun(
                 scenario,
                 loads.samples(),
@@ -302,6 +344,7 @@ final class VariantOutcome {
                 byWord(seen.world().simulation().buggified()),
                 seen.streams().courses(),
                 seen.streams().restores(),
+                seen.feeds().courses(),
                 past,
                 seen.withoutQuorum());
     }
@@ -456,6 +499,7 @@ final class VariantOutcome {
             case RESTORES_EQUAL -> world.restores().orElseThrow().finding(this::sinceZero);
             case SQL -> world.invariants().finding(check);
             case STANDBY_EQUAL -> seen.streams().standbyEqual();
+            case CHANGEFEED_GUARANTEES -> seen.feeds().guarantees();
             case ZONES_OBEYED -> zones(seen);
             case NO_LOST_WRITES,
                     LINEARIZABLE,
@@ -557,6 +601,7 @@ final class VariantOutcome {
                         loads.samples(),
                         recorder::countBetween,
                         seen.streamMeasures(),
+                        seen.feedMeasures(),
                         recorder.rangesWithoutQuorum(),
                         recorder::underreplicatedNanos,
                         loss::countBefore,

@@ -311,6 +311,7 @@ final class VariantRun implements AutoCloseable {
                 scraper.scrapes(),
                 explainer,
                 world.streams().results(ended),
+                world.feeds().results(zero, ended),
                 refusals,
                 withoutQuorum);
         return stop.crash()

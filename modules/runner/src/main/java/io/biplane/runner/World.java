@@ -34,6 +34,7 @@ import io.biplane.sqlserver.record.RowCodec;
 import io.biplane.sqlserver.record.SystemTables;
 import io.biplane.testbed.backup.JobWatch;
 import io.biplane.testbed.backup.RestoreCheck;
+import io.biplane.testbed.changefeed.FeedWatch;
 import io.biplane.testbed.client.LoadBalancer;
 import io.biplane.testbed.client.Loads;
 import io.biplane.testbed.client.OperationListener;
@@ -101,6 +102,7 @@ final class World {
     private final List<String> setUpRemarks = new ArrayList<>();
     private final Loads loads;
     private final JobWatch jobs;
+    private final FeedWatch feeds;
     private final StagingWatch stagings;
     private final Rehearsal streams;
     private final SqlInvariants invariants;
@@ -175,6 +177,7 @@ final class World {
         clusters.objectStore().latency(store.latency());
         clusters.objectStore().bandwidth(store.bytesPerSecond());
         this.jobs = new JobWatch(simulation);
+        this.feeds = new FeedWatch(clusters, simulation);
         this.stagings = new StagingWatch(simulation, clusters);
         this.restores = scenario.expectations().always().stream()
                 .filter(check -> check.kind() == Check.Kind.RESTORES_EQUAL)
@@ -521,6 +524,10 @@ final class World {
 
     StagingWatch stagings() {
         return stagings;
+    }
+
+    FeedWatch feeds() {
+        return feeds;
     }
 
     JobWatch jobs() {

@@ -94,6 +94,20 @@ class NothingToCheckTest {
                         """, """
                         sql(SELECT true): the query got no answer at the end
                         """),
+                new Row("Kafka never answers the feed", ONE + """
+                        load: { kv: { workload: kv, clients: 1, rate: 5/s, read_percent: 0 } }
+                        timeline:
+                          - { at: 0s, id: feed, sql: { virtual_cluster: main, statement: "CREATE CHANGEFEED FOR kv INTO 'kafka://b'" } }
+                          - { after: feed, kill: kafka }
+                        horizon: 2s
+                        expect:
+                          always: [changefeed_guarantees]
+                          overall: { changefeed.duplicates: 0, changefeed.orders.lag: < 1m }
+                        """, """
+                        changefeed_guarantees: its high-water mark has reached none
+                        changefeed.duplicates: no message arrived
+                        changefeed.orders.lag: no changefeed job on a table 'orders'
+                        """),
                 new Row("the indexed table is empty", ONE + """
                         load: { rec: { workload: records, clients: 1, rate: 5/s, read_percent: 100 } }
                         horizon: 1s

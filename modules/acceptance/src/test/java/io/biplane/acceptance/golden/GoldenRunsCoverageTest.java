@@ -7,6 +7,7 @@ import io.biplane.runner.api.StepOutcome;
 import io.biplane.scenario.expect.Bound;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.expect.Coverage;
+import io.biplane.scenario.expect.FeedMetric;
 import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.Scope;
@@ -127,10 +128,16 @@ class GoldenRunsCoverageTest {
                 Stream.of("of_stream"),
                 (word, file) -> Arrays.stream(StreamMetric.values())
                         .allMatch(metric -> isHeldAndBroken(file, "dr\\." + metric.word() + " ")));
+        assertCovered(
+                "measure/",
+                Stream.of("of_feeds"),
+                (word, file) -> Arrays.stream(FeedMetric.values())
+                        .allMatch(metric -> isHeldAndBroken(
+                                file, "changefeed(\\.kv)?\\." + metric.word() + " ")));
         assertThat(Metric.class.getPermittedSubclasses())
                 .as(
-                        "kinds of measures: of a load, of a stream, of events, of quorums, of losses, of replicas, of a step")
-                .hasSize(7);
+                        "kinds of measures: of a load, of a stream, of feeds, of events, of quorums, of losses, of replicas, of a step")
+                .hasSize(8);
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.biplane.kernel.fault.HostFault;
 import io.biplane.kernel.host.HostServices;
 import io.biplane.kernel.sim.Simulation;
 import io.biplane.kernel.trace.StateChange;
+import io.biplane.kernel.trace.TraceEvent;
 import io.biplane.kv.api.BatchAnswer;
 import io.biplane.kv.api.BatchRequest;
 import io.biplane.kv.api.KvRequest;
@@ -23,6 +24,7 @@ import io.biplane.kv.api.TxnId;
 import io.biplane.kv.keys.TenantKeys;
 import io.biplane.kv.server.KvServerProtocol;
 import io.biplane.node.health.Health;
+import io.biplane.recovery.change.ChangefeedChange;
 import io.biplane.settings.registry.LiveSettings;
 import io.biplane.settings.registry.SettingsSnapshot;
 import io.biplane.sql.types.KeyEncoding;
@@ -49,6 +51,7 @@ import java.util.function.LongFunction;
  *   <li>{@code stale_setting}: the server of {@code main} goes on by a value that was reset.
  *   <li>{@code lost_index}: the first secondary index of the first table of {@code main} is cleared
  *       without a statement. There must be one node, and one range for tables.
+ *   <li>{@code early_mark}: the next checkpoint of a changefeed is followed by one a minute ahead.
  * </ul>
  *
  * @param atNanos since zero, in whole tenths of a second
@@ -87,7 +90,20 @@ record Plant(long atNanos, String what) {
                         .system()
                         .orElseThrow()
                         .systemActorOf(clearIndex(), "plant", Props.empty());
+            case "early_mark" ->
+                simulation.trace().onStateChange(event -> earlyMark(simulation, event));
             default -> throw new IllegalArgumentException("nobody plants " + what);
+        }
+    }
+
+    private static void earlyMark(Simulation simulation, TraceEvent event) {
+        if (event instanceof TraceEvent.StateChanged changed
+                && changed.change()
+                        instanceof ChangefeedChange.Checkpointed(var scope, var job, var mark)
+                && mark.wallNanos() < simulation.wallEpochNanos() + simulation.nowNanos()) {
+            StateChange early =
+                    new ChangefeedChange.Checkpointed(scope, job, mark.plusNanos(60_000_000_000L));
+            simulation.after(0, () -> change(simulation, early));
         }
     }
 

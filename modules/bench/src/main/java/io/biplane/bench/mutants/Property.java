@@ -99,6 +99,7 @@ record Property(String group, String name, Pattern failure) {
                     INDEXES_EQUAL,
                     RESTORES_EQUAL,
                     STANDBY_EQUAL,
+                    CHANGEFEED_GUARANTEES,
                     NO_LOST_WRITES,
                     LINEARIZABLE,
                     SERIALIZABLE,

@@ -29,6 +29,7 @@ record Readings(Account account, Parts parts) {
                         && ofLoad.metric() != LoadMetric.TIME_TO_RECOVER;
             case Metric.OfEvents _, Metric.StepDuration _ -> true;
             case Metric.OfStream _,
+                    Metric.OfFeeds _,
                     Metric.RangesWithoutQuorum _,
                     Metric.RangesLost _,
                     Metric.UnderreplicatedTime _ -> false;

@@ -566,9 +566,9 @@ public final class SimulationInvariants implements ReplicaObserver {
                 .anyMatch(probe -> clocks.isBeyond(probe.now()));
     }
 
-    /** Sets the listener that gets each command's batch once, when the first replica applies it. */
+    /** Adds a listener that gets each command's batch once, when the first replica applies it. */
     public void onCommit(Consumer<WriteBatch> listener) {
-        onCommit = listener;
+        onCommit = onCommit.andThen(listener);
     }
 
     /** What the replicas hold. */

@@ -7,6 +7,8 @@ import java.util.List;
 
 /** The changes of a changefeed's job. Its coordinator emits them. */
 public sealed interface ChangefeedChange extends StateChange {
+    long job();
+
     /**
      * A coordinator begins: after CREATE CHANGEFEED, RESUME JOB or an adoption.
      *

@@ -71,6 +71,7 @@ final class FeedRun {
 
     /** Completes when the feed has reached its end. Fails with a terminal error. */
     Promise<Unit> run() {
+        server.services().measured(new FeedOracle(job.id(), server.tenant(), plan));
         server.services()
                 .emit(new ChangefeedChange.Started(
                         server.name(),

@@ -2,6 +2,7 @@ package io.biplane.report.console;
 
 import io.biplane.report.outline.Account;
 import io.biplane.report.outline.ClientFigures;
+import io.biplane.report.outline.FeedWords;
 import io.biplane.report.outline.Headline;
 import io.biplane.report.outline.LostQuorums;
 import io.biplane.report.outline.StepPhrase;
@@ -63,10 +64,12 @@ public final class ShortSummary {
         lines.addAll(
                 Screen.wrap(style.plain(Headline.of(result)), Screen.COLUMNS, HEADLINE_LINES_MAX));
         Screen.Block streams = summary.streams();
+        Screen.Block feeds = summary.feeds();
         Screen.Block expectations = summary.expectations();
         List<Screen.Block> blocks = new ArrayList<>(List.of(
                 summary.steps(),
                 streams,
+                feeds,
                 summary.clients(),
                 summary.regions(),
                 summary.trouble(),
@@ -81,10 +84,11 @@ public final class ShortSummary {
             lines.addAll(passed);
             return lines;
         }
-        // The streams must not push out the first failure.
+        // Streams and feeds must not push out the first failure.
         if (!Screen.fit(blocks, linesLeft, style)
                 .containsAll(expectations.entries().get(0))) {
             blocks.remove(streams);
+            blocks.remove(feeds);
         }
         lines.addAll(Screen.fit(blocks, linesLeft, style));
         return lines;
@@ -133,6 +137,14 @@ public final class ShortSummary {
                     .forEach(text -> entries.add(entry(prefix(variant) + text)));
         }
         return new Screen.Block(StreamWords.title(result.variants()), List.of(), entries, 4);
+    }
+
+    private Screen.Block feeds() {
+        List<List<String>> entries = result.variants().stream()
+                .flatMap(variant -> variant.course().feeds().stream()
+                        .map(feed -> entry(prefix(variant) + FeedWords.of(feed))))
+                .toList();
+        return new Screen.Block(FeedWords.TITLE, List.of(), entries, 4);
     }
 
     private Screen.Block clients() {

@@ -3,6 +3,7 @@ package io.biplane.report.console;
 import io.biplane.checker.history.Visible;
 import io.biplane.report.outline.Account;
 import io.biplane.report.outline.Expectation;
+import io.biplane.report.outline.FeedWords;
 import io.biplane.report.outline.StreamWords;
 import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
@@ -78,6 +79,7 @@ public final class Summary {
                 errors(variant.errorsBesideBounds());
             }
             streams(variant);
+            feeds(variant);
             List<Expectation> all = new Account(variant).expectations();
             expectations(
                     "CHECKS",
@@ -128,6 +130,15 @@ public final class Summary {
         if (!paragraphs.isEmpty()) {
             block(StreamWords.title(List.of(variant)));
             paragraphs.forEach(text -> line("    " + style.plain(text)));
+        }
+    }
+
+    private void feeds(VariantResult variant) {
+        if (!variant.course().feeds().isEmpty()) {
+            block(FeedWords.TITLE);
+            variant.course()
+                    .feeds()
+                    .forEach(feed -> line("    " + style.plain(FeedWords.of(feed))));
         }
     }
 

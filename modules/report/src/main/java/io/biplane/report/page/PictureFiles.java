@@ -15,6 +15,7 @@ import io.biplane.runner.api.RunResult;
 import io.biplane.runner.api.VariantResult;
 import io.biplane.scenario.model.Scenario;
 import io.biplane.testbed.files.WholeFile;
+import io.biplane.testbed.result.FeedCourse;
 import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.StreamCourse;
 
@@ -56,6 +57,14 @@ public final class PictureFiles implements ReportWriter {
                         "lag-" + stream.name(),
                         suffix,
                         LagPicture.draw(variant, stream, axis));
+            }
+            List<FeedCourse> feeds = variant.course().feeds();
+            for (int i = 0; i < feeds.size(); i++) {
+                file(
+                        folder,
+                        "changefeed-" + (i + 1),
+                        suffix,
+                        LagPicture.draw(variant, feeds.get(i), axis));
             }
             if (result.header().scenarios().stream().anyMatch(Scenario::asksForUnderreplication)) {
                 file(folder, "under-replicated", suffix, ReplicationPicture.draw(variant, axis));

@@ -4,14 +4,17 @@ import io.biplane.report.outline.Durations;
 import io.biplane.report.svg.Lettering;
 import io.biplane.report.svg.Svg;
 import io.biplane.runner.api.VariantResult;
+import io.biplane.testbed.result.FeedCourse;
 import io.biplane.testbed.result.StreamCourse;
 
 import org.jspecify.annotations.NullMarked;
 
+import java.util.List;
 import java.util.stream.Collectors;
 
 /**
  * The lag of a stream over time, above lanes for its status, its lost writes and its clients' wait.
+ * Or that of a changefeed, above its restarts and duplicates.
  */
 @NullMarked
 public final class LagPicture {
@@ -23,45 +26,71 @@ public final class LagPicture {
 
     private final Svg svg = new Svg();
     private final VariantResult variant;
-    private final StreamCourse stream;
+
     private final TimeAxis axis;
 
-    private LagPicture(VariantResult variant, StreamCourse stream, TimeAxis axis) {
+    private LagPicture(VariantResult variant, TimeAxis axis) {
         this.variant = variant;
-        this.stream = stream;
         this.axis = axis;
     }
 
+    private record Curve(List<StreamCourse.Lag> corners, String colour, String title) {}
+
     public static String draw(VariantResult variant, StreamCourse stream, TimeAxis axis) {
-        return new LagPicture(variant, stream, axis).draw();
+        return new LagPicture(variant, axis).draw(stream);
     }
 
-    private String draw() {
-        double top = 6 + axis.bandLabels(svg, variant.course().faults(), 2);
-        axis.grid(svg, top, top + PANEL);
-        axis.bands(svg, variant.course().faults(), top, top + PANEL);
-        lag(top);
+    public static String draw(VariantResult variant, FeedCourse feed, TimeAxis axis) {
+        return new LagPicture(variant, axis).draw(feed);
+    }
+
+    private String draw(StreamCourse stream) {
+        double top = panel(stream.legs().stream()
+                .map(leg -> new Curve(leg.lag(), LAG, "lag of " + leg.to()))
+                .toList());
+        svg.label(8, top + 24, stream.name() + ".lag", Lettering.BOLD);
         double y = top + PANEL + 6;
         for (StreamCourse.Leg leg : stream.legs()) {
             statuses(leg, y);
             y += LANE;
         }
         if (!stream.failovers().isEmpty()) {
-            failovers(y);
+            failovers(stream, y);
             y += 2 * LANE;
         }
-        axis.draw(svg, y + 2);
-        return svg.finish(
-                axis.width(), y + 26, "Replication lag of " + stream.name() + " over virtual time");
+        return finish(y, "Replication lag of " + stream.name());
     }
 
-    private void lag(double top) {
-        long highestSeconds = RatePicture.roundUp(stream.legs().stream()
-                .flatMap(leg -> leg.lag().stream())
+    private String draw(FeedCourse feed) {
+        double top = panel(List.of(
+                new Curve(feed.lag(), LAG, "age of the high-water mark"),
+                new Curve(feed.delay(), WAIT, "age of the oldest undelivered change")));
+        svg.label(8, top + 24, "lag", Lettering.BOLD.in(LAG));
+        double y = top + PANEL + 6;
+        counts("restarts", feed.restarts(), y);
+        if (feed.isIntoKafka()) {
+            svg.label(8, top + 38, "delay", Lettering.BOLD.in(WAIT));
+            y += LANE;
+            counts("duplicates", feed.duplicates(), y);
+        }
+        return finish(y + LANE, "Lag of the changefeed on " + feed.name());
+    }
+
+    private String finish(double y, String subject) {
+        axis.draw(svg, y + 2);
+        return svg.finish(axis.width(), y + 26, subject + " over virtual time");
+    }
+
+    /** Returns its top. */
+    private double panel(List<Curve> curves) {
+        double top = 6 + axis.bandLabels(svg, variant.course().faults(), 2);
+        axis.grid(svg, top, top + PANEL);
+        axis.bands(svg, variant.course().faults(), top, top + PANEL);
+        long highestSeconds = RatePicture.roundUp(curves.stream()
+                .flatMap(curve -> curve.corners().stream())
                 .mapToLong(corner -> corner.nanos() / 1_000_000_000L + 1)
                 .max()
                 .orElse(1));
-        svg.label(8, top + 24, stream.name() + ".lag", Lettering.BOLD);
         for (double share : new double[] {0, 0.5, 1}) {
             double y = top + PANEL - share * PANEL;
             svg.line(axis.left(), y, axis.right(), y, "stroke=\"#d9e2ec\"");
@@ -71,8 +100,8 @@ public final class LagPicture {
                     Svg.number(share * highestSeconds) + " s",
                     Lettering.SMALL.ending());
         }
-        for (StreamCourse.Leg leg : stream.legs()) {
-            String points = leg.lag().stream()
+        for (Curve curve : curves) {
+            String points = curve.corners().stream()
                     .map(corner -> Svg.number(axis.x(corner.atNanos())) + " "
                             + Svg.number(top
                                     + PANEL
@@ -81,9 +110,28 @@ public final class LagPicture {
             if (!points.isEmpty()) {
                 svg.path(
                         "M" + points,
-                        "fill=\"none\" stroke=\"" + LAG + "\" stroke-width=\"1.5\"",
-                        "lag of " + leg.to());
+                        "fill=\"none\" stroke=\"" + curve.colour() + "\" stroke-width=\"1.5\"",
+                        curve.title());
             }
+        }
+        return top;
+    }
+
+    /** Counts that lie close together share a bar. */
+    private void counts(String name, List<FeedCourse.Count> counts, double y) {
+        name(name, y);
+        for (int from = 0, to = 0; from < counts.size(); from = to) {
+            long firstNanos = counts.get(from).atNanos();
+            while (to < counts.size()
+                    && axis.x(counts.get(to).atNanos()) - axis.x(firstNanos) < LANE) {
+                to++;
+            }
+            measure(
+                    firstNanos,
+                    counts.get(to - 1).atNanos(),
+                    y,
+                    LOST,
+                    String.valueOf(FeedCourse.Count.sum(counts.subList(from, to))));
         }
     }
 
@@ -114,7 +162,7 @@ public final class LagPicture {
         });
     }
 
-    private void failovers(double y) {
+    private void failovers(StreamCourse stream, double y) {
         name("writes lost (RPO)", y);
         name("clients wait (RTO)", y + LANE);
         for (StreamCourse.Failover failover : stream.failovers()) {

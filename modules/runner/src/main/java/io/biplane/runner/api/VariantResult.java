@@ -11,6 +11,7 @@ import io.biplane.testbed.measure.Silences;
 import io.biplane.testbed.result.ChangesSeen;
 import io.biplane.testbed.result.ErrorTotal;
 import io.biplane.testbed.result.FaultWindow;
+import io.biplane.testbed.result.FeedCourse;
 import io.biplane.testbed.result.Lane;
 import io.biplane.testbed.result.MachineUse;
 import io.biplane.testbed.result.OperationTotal;
@@ -356,6 +357,7 @@ public record VariantResult(
      *     word
      * @param streams one for each replication stream, in file order
      * @param restores those that move clients, in the order in which they began
+     * @param feeds the jobs of changefeeds, in the order in which they began
      * @param past what of the run no search counts as tried
      * @param withoutQuorum names of the ranges that had no quorum at the end, sorted
      */
@@ -368,6 +370,7 @@ public record VariantResult(
             Map<String, Long> buggified,
             List<StreamCourse> streams,
             List<RestoreCourse> restores,
+            List<FeedCourse> feeds,
             Past past,
             List<String> withoutQuorum) {
         /** Of a run in which nothing happened. */
@@ -383,6 +386,7 @@ public record VariantResult(
             faults = List.copyOf(faults);
             streams = List.copyOf(streams);
             restores = List.copyOf(restores);
+            feeds = List.copyOf(feeds);
             withoutQuorum = List.copyOf(withoutQuorum);
             lanes = List.copyOf(lanes);
             series = List.copyOf(series);
@@ -400,7 +404,7 @@ public record VariantResult(
                 Map<String, Long> buggified) {
             this(
                     faults, lanes, series, uses, changes, buggified, List.of(), List.of(),
-                    Past.NONE, List.of());
+                    List.of(), Past.NONE, List.of());
         }
     }
 

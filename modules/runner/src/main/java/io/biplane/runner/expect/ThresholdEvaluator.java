@@ -44,6 +44,7 @@ public final class ThresholdEvaluator {
     private final List<Samples> loads;
     private final EventCounts events;
     private final StreamMeasures streams;
+    private final FeedMeasures feeds;
     private final SortedMap<Long, Integer> rangesWithoutQuorum;
     private final LongBinaryOperator underreplicatedNanos;
     private final LongUnaryOperator rangesLost;
@@ -69,6 +70,7 @@ public final class ThresholdEvaluator {
             List<Samples> loads,
             EventCounts events,
             StreamMeasures streams,
+            FeedMeasures feeds,
             SortedMap<Long, Integer> rangesWithoutQuorum,
             LongBinaryOperator underreplicatedNanos,
             LongUnaryOperator rangesLost,
@@ -77,6 +79,7 @@ public final class ThresholdEvaluator {
         this.rangesWithoutQuorum = rangesWithoutQuorum;
         this.underreplicatedNanos = underreplicatedNanos;
         this.streams = streams;
+        this.feeds = feeds;
         this.scenario = scenario;
         this.windows = windows;
         this.steps = List.copyOf(steps);
@@ -278,6 +281,9 @@ public final class ThresholdEvaluator {
         if (threshold.metric() instanceof Metric.OfStream metric) {
             return streams.doubt(metric, named.window());
         }
+        if (threshold.metric() instanceof Metric.OfFeeds metric) {
+            return feeds.doubt(metric, named.window());
+        }
         if (threshold.metric() instanceof Metric.OfLoad metric
                 && metric.metric() == LoadMetric.TIME_TO_RECOVER) {
             return samplesOf(metric, threshold, named.window())
@@ -327,6 +333,9 @@ public final class ThresholdEvaluator {
 
     private String whyUnmeasured(Threshold threshold, Samples.Window window) {
         if (window.fromNanos() < window.untilNanos()) {
+            if (threshold.metric() instanceof Metric.OfFeeds metric) {
+                return feeds.whyUnmeasured(metric, window);
+            }
             return threshold.metric() instanceof Metric.OfStream metric
                     ? streams.whyUnmeasured(metric)
                     : threshold.metric() instanceof Metric.RangesWithoutQuorum
@@ -467,6 +476,9 @@ public final class ThresholdEvaluator {
         }
         if (metric instanceof Metric.OfStream ofStream) {
             return streams.value(ofStream, window);
+        }
+        if (metric instanceof Metric.OfFeeds ofFeeds) {
+            return feeds.value(ofFeeds, window);
         }
         if (metric instanceof Metric.StepDuration) {
             return windows.faultsOf(named.step()).stream()

@@ -127,6 +127,9 @@ public record Check(
         STANDBY_EQUAL(
                 false,
                 "each stream's standby has every version of the source up to its replicated time. After a failover it equals the source at the failover time, keeps no later version, and has a prefix of each session's writes. Checked in every run with streams"),
+        CHANGEFEED_GUARANTEES(
+                false,
+                "each changefeed into Kafka has delivered every version up to its high-water mark, first deliveries of a key are in order, no new version follows a resolved message that covers it, and each message is a committed version or a row of a scan. Checked in every run with a changefeed job"),
         SQL(
                 false,
                 "your own query returns true, or its rows, at the end and with 'every' during the run (docs/sql-workloads.md)"),

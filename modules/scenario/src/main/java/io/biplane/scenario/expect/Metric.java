@@ -74,6 +74,25 @@ public sealed interface Metric {
     }
 
     /**
+     * Of the jobs of changefeeds: {@code changefeed.lag}, {@code changefeed.orders.lag}.
+     *
+     * @param table that a job must have; empty for all jobs
+     */
+    record OfFeeds(Optional<String> table, FeedMetric metric) implements Metric {
+        public static final String WORD = "changefeed";
+
+        @Override
+        public String text() {
+            return WORD + table.map(name -> "." + name).orElse("") + "." + metric.word();
+        }
+
+        @Override
+        public Unit unit() {
+            return metric.unit();
+        }
+    }
+
+    /**
      * How often a state change was traced in the window: {@code lease_transferred},
      * {@code count(kv.redirect)}.
      */

@@ -239,6 +239,7 @@ final class LessonBinder {
     private Value metric(Metric metric, SourcePosition position) {
         if (metric instanceof Metric.RangesWithoutQuorum
                 || metric instanceof Metric.RangesLost
+                || metric instanceof Metric.OfFeeds
                 || metric instanceof Metric.UnderreplicatedTime) {
             context.report(
                     position,

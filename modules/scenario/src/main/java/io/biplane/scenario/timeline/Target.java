@@ -84,7 +84,7 @@ public sealed interface Target {
     record Coordinator(String job, SourcePosition position) implements Target {
         /** As SHOW JOBS names them, in lower case. */
         public static final List<String> JOB_TYPES =
-                List.of("backup", "migration", "restore", "schema-change");
+                List.of("backup", "changefeed", "migration", "restore", "schema-change");
 
         @Override
         public String toString() {

@@ -50,12 +50,7 @@ public record StreamCourse(String name, List<Leg> legs) {
 
         /** The largest lag within a window, both ends included. */
         public OptionalLong lagNanosMax(long fromNanos, long untilNanos) {
-            return IntStream.range(1, lag.size())
-                    .filter(i -> lag.get(i).atNanos() >= fromNanos
-                            && lag.get(i - 1).atNanos() <= untilNanos)
-                    .mapToObj(lag::get)
-                    .mapToLong(end -> end.nanos() - Math.max(0, end.atNanos() - untilNanos))
-                    .max();
+            return Lag.max(lag, fromNanos, untilNanos);
         }
     }
 
@@ -80,7 +75,17 @@ public record StreamCourse(String name, List<Leg> legs) {
     public record End(long atNanos, String reason) {}
 
     /** How far the replicated time was behind at an instant. */
-    public record Lag(long atNanos, long nanos) {}
+    public record Lag(long atNanos, long nanos) {
+        /** The largest value of a sawtooth within a window, both ends included. */
+        public static OptionalLong max(List<Lag> corners, long fromNanos, long untilNanos) {
+            return IntStream.range(1, corners.size())
+                    .filter(i -> corners.get(i).atNanos() >= fromNanos
+                            && corners.get(i - 1).atNanos() <= untilNanos)
+                    .mapToObj(corners::get)
+                    .mapToLong(end -> end.nanos() - Math.max(0, end.atNanos() - untilNanos))
+                    .max();
+        }
+    }
 
     /** A status that the job had for a while. */
     public record Status(ReplicationStatus status, long fromNanos, long untilNanos) {}

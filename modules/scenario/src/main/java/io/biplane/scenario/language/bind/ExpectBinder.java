@@ -177,6 +177,7 @@ final class ExpectBinder {
                     INDEXES_EQUAL,
                     RESTORES_EQUAL,
                     STANDBY_EQUAL,
+                    CHANGEFEED_GUARANTEES,
                     VERSION_ORDER -> List.of(WorkloadSpec.Kind.values());
         };
         if (load.isPresent() && !fitting.contains(load.get().workload().kind())) {

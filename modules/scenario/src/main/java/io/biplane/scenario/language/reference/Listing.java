@@ -2,6 +2,7 @@ package io.biplane.scenario.language.reference;
 
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.expect.Coverage;
+import io.biplane.scenario.expect.FeedMetric;
 import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.StreamMetric;
@@ -87,6 +88,12 @@ public final class Listing {
         rows.add(new Row(
                 "<restore>.<metric>",
                 "rpo, rto and lost_writes of a restore step that moves clients, by the step's id"));
+        for (FeedMetric metric : FeedMetric.values()) {
+            rows.add(new Row("changefeed." + metric.word(), metric.summary()));
+        }
+        rows.add(new Row(
+                "changefeed.<table>.<metric>",
+                "the same for the changefeeds of one table, such as changefeed.orders.lag"));
         rows.add(new Row("duration", "how long the step of 'during <step>' took"));
         rows.add(new Row(
                 Metric.RangesWithoutQuorum.WORD,

@@ -2,6 +2,7 @@ package io.biplane.scenario.language.types;
 
 import io.biplane.scenario.expect.Bound;
 import io.biplane.scenario.expect.ChangeKinds;
+import io.biplane.scenario.expect.FeedMetric;
 import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.StreamMetric;
@@ -149,6 +150,7 @@ public final class ConditionText {
         boolean isKnownOnlyAtEnd = switch (metric) {
             case Metric.OfLoad load -> load.metric() == LoadMetric.TIME_TO_RECOVER;
             case Metric.OfStream stream -> stream.metric() != StreamMetric.LAG;
+            case Metric.OfFeeds feeds -> feeds.metric() == FeedMetric.DELAY;
             case Metric.StepDuration _, Metric.RangesLost _ -> true;
             case Metric.OfEvents _, Metric.RangesWithoutQuorum _, Metric.UnderreplicatedTime _ ->
                 false;

@@ -5,6 +5,7 @@ import static io.biplane.scenario.language.schema.Shape.object;
 import io.biplane.scenario.expect.Bound;
 import io.biplane.scenario.expect.Check;
 import io.biplane.scenario.expect.Coverage;
+import io.biplane.scenario.expect.FeedMetric;
 import io.biplane.scenario.expect.LoadMetric;
 import io.biplane.scenario.expect.Metric;
 import io.biplane.scenario.expect.StreamMetric;
@@ -33,6 +34,7 @@ public final class Measures {
     private static final Map<String, LoadMetric> LOAD_METRICS = Names.wordsOf(LoadMetric.values());
     private static final Map<String, StreamMetric> STREAM_METRICS =
             Names.wordsOf(StreamMetric.values());
+    private static final Map<String, FeedMetric> FEED_METRICS = Names.wordsOf(FeedMetric.values());
     private static final Map<String, Bound.Comparison> COMPARISONS = comparisons();
 
     private static final String NUMBER = "[0-9]+(\\.[0-9]+)?";
@@ -41,9 +43,12 @@ public final class Measures {
 
     private static final String OF_STREAM =
             Names.NAME + "\\.(" + String.join("|", STREAM_METRICS.keySet()) + ")";
+    private static final String OF_FEEDS = Metric.OfFeeds.WORD + "(\\.[A-Za-z0-9_-]+)?\\.("
+            + String.join("|", FEED_METRICS.keySet()) + ")";
     private static final String METRIC_PATTERN = Names.NAME + "(\\.[a-z0-9_-]+){0,2}\\.("
             + String.join("|", LOAD_METRICS.keySet()) + ")"
-            + "|" + OF_STREAM + "|duration|" + Metric.RangesWithoutQuorum.WORD + "|"
+            + "|" + OF_STREAM + "|" + OF_FEEDS + "|duration|" + Metric.RangesWithoutQuorum.WORD
+            + "|"
             + Metric.RangesLost.WORD + "|" + Metric.UnderreplicatedTime.WORD + "|" + COUNT + "|"
             + String.join("|", COVERAGE.keySet());
 
@@ -187,6 +192,12 @@ public final class Measures {
             String kind = text.substring("count(".length(), text.length() - 1);
             return new Metric.OfEvents(text, ConditionText.kind(kind));
         }
+        if (text.matches(OF_FEEDS)) {
+            String[] parts = text.split("\\.", -1);
+            return new Metric.OfFeeds(
+                    Optional.of(parts[1]).filter(_ -> parts.length > 2),
+                    FEED_METRICS.get(parts[parts.length - 1]));
+        }
         if (text.matches(OF_STREAM)) {
             String[] parts = text.split("\\.", 2);
             return new Metric.OfStream(parts[0], STREAM_METRICS.get(parts[1]));
@@ -212,10 +223,12 @@ public final class Measures {
         String hint = dotted
                 ? Suggestion.nearest(
                                 last,
-                                Stream.concat(
-                                                LOAD_METRICS.keySet().stream(),
-                                                STREAM_METRICS.keySet().stream())
-                                        .toList())
+                                text.startsWith(Metric.OfFeeds.WORD + ".")
+                                        ? List.copyOf(FEED_METRICS.keySet())
+                                        : Stream.concat(
+                                                        LOAD_METRICS.keySet().stream(),
+                                                        STREAM_METRICS.keySet().stream())
+                                                .toList())
                         .filter(word -> !word.equals(last))
                         .map(word -> " (did you mean '"
                                 + text.substring(0, text.length() - last.length()) + word + "'?)")
@@ -225,6 +238,7 @@ public final class Measures {
                 "unknown metric '" + text + "'" + hint,
                 "<load>.<metric> with " + String.join(", ", LOAD_METRICS.keySet())
                         + "; <stream>.<metric> with " + String.join(", ", STREAM_METRICS.keySet())
+                        + "; changefeed.<metric> with " + String.join(", ", FEED_METRICS.keySet())
                         + "; or duration, count(<kind>), or a word of 'sometimes'");
     }
 
