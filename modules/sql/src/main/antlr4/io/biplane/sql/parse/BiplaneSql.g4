@@ -494,10 +494,13 @@ externalConnection
 // ---- changefeeds ----
 
 changefeed
-    : CREATE CHANGEFEED FOR TABLE? tableName (COMMA TABLE? tableName)* (INTO string)? backupOptions?
-    | CREATE CHANGEFEED (INTO string)? backupOptions? AS select
+    : CREATE CHANGEFEED FOR TABLE? tableName (COMMA TABLE? tableName)* (INTO (string | PLACEHOLDER))? feedOptions?
+    | CREATE CHANGEFEED (INTO (string | PLACEHOLDER))? feedOptions? AS select
     | SHOW CHANGEFEED (JOBS | JOB expr)
     ;
+
+feedOptions : WITH feedOption (COMMA feedOption)* | WITH word=name LPAREN feedOption (COMMA feedOption)* RPAREN ;
+feedOption : name (EQ (settingValue | PLACEHOLDER))? ;
 
 // ---- replication ----
 

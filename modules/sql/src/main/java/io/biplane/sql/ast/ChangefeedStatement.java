@@ -14,6 +14,11 @@ public sealed interface ChangefeedStatement extends RecoveryStatement {
         return true;
     }
 
+    /** Whether a sink or an option's value is one such as {@code $1}, as no valid text is. */
+    static boolean isPlaceholder(String text) {
+        return text.matches("\\$[1-9][0-9]{0,3}");
+    }
+
     /**
      * {@code CREATE CHANGEFEED}.
      *

@@ -7,6 +7,8 @@ import io.biplane.sql.error.SqlError;
 import io.biplane.sql.error.SqlException;
 import io.biplane.sql.error.SqlState;
 
+import org.antlr.v4.runtime.tree.TerminalNode;
+import org.antlr.v4.runtime.tree.Trees;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -52,15 +54,30 @@ final class ChangefeedSyntax {
             return new ChangefeedStatement.Show(
                     Optional.ofNullable(context.expr()).map(exprs::expr));
         }
+        if (context.select() != null
+                && !Trees.findAllTokenNodes(context.select(), BiplaneSqlParser.PLACEHOLDER).isEmpty()) {
+            throw SqlError.unsupported(
+                            "a placeholder in the query of a changefeed",
+                            "Write the value as a constant.",
+                            Names.position(context.select()))
+                    .toException();
+        }
         Optional<Statement.Select> query = Optional.ofNullable(context.select())
                 .map(select -> exprs.queries().select(select));
         return new ChangefeedStatement.Create(
                 query.map(select -> List.of(source(select, Names.position(context.select()))))
                         .orElseGet(() ->
                                 context.tableName().stream().map(Names::table).toList()),
-                Optional.ofNullable(context.string()).map(Names::string),
-                options(context.backupOptions()),
+                Optional.ofNullable(context.string())
+                        .map(Names::string)
+                        .or(() -> placeholder(context.PLACEHOLDER(), exprs)),
+                options(context.feedOptions(), exprs),
                 query);
+    }
+
+    private static Optional<String> placeholder(@Nullable TerminalNode token, ExprBuilder exprs) {
+        return Optional.ofNullable(token)
+                .map(node -> "$" + exprs.placeholder(node.getSymbol()).number());
     }
 
     /** The table of a query, which may only project and filter. */
@@ -83,7 +100,7 @@ final class ChangefeedSyntax {
     }
 
     private static SortedMap<String, String> options(
-            BiplaneSqlParser.@Nullable BackupOptionsContext context) {
+            BiplaneSqlParser.@Nullable FeedOptionsContext context, ExprBuilder exprs) {
         TreeMap<String, String> options = new TreeMap<>();
         if (context == null) {
             return options;
@@ -92,7 +109,7 @@ final class ChangefeedSyntax {
             RangeBuilder.expect("options", context.word);
         }
         String hint = "CREATE CHANGEFEED takes: " + String.join(", ", OPTIONS) + ".";
-        for (BiplaneSqlParser.BackupOptionContext option : context.backupOption()) {
+        for (BiplaneSqlParser.FeedOptionContext option : context.feedOption()) {
             String name = Names.text(option.name());
             int position = Names.position(option);
             if (UNSUPPORTED.contains(name)) {
@@ -105,7 +122,7 @@ final class ChangefeedSyntax {
                         .toException();
             }
             String value = option.settingValue() == null
-                    ? ""
+                    ? placeholder(option.PLACEHOLDER(), exprs).orElse("")
                     : ControlBuilder.settingText(option.settingValue());
             if (options.put(name, value) != null) {
                 throw new SqlException(
@@ -127,7 +144,7 @@ final class ChangefeedSyntax {
                                 ? ""
                                 : " FOR TABLE " + Unparser.list(create.tables(), Unparser::table))
                         + create.sink()
-                                .map(uri -> " INTO " + ExprUnparser.quoted(uri))
+                                .map(uri -> " INTO " + value(uri))
                                 .orElse("")
                         + (create.options().isEmpty()
                                 ? ""
@@ -146,6 +163,10 @@ final class ChangefeedSyntax {
         return option.getKey()
                 + (option.getValue().isEmpty()
                         ? ""
-                        : " = " + ExprUnparser.quoted(option.getValue()));
+                        : " = " + value(option.getValue()));
+    }
+
+    private static String value(String text) {
+        return ChangefeedStatement.isPlaceholder(text) ? text : ExprUnparser.quoted(text);
     }
 }

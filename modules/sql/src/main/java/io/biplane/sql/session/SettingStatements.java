@@ -56,11 +56,15 @@ final class SettingStatements {
 
     /** The placeholders of a SET are text, unless the client has declared them. */
     static List<SqlType> parameterTypes(PreparedStatements.Prepared set) {
-        List<SqlType> declared = set.declared();
-        return IntStream.range(0, Math.max(set.parsed().placeholderCount(), declared.size()))
+        return parameterTypes(set, SqlType.STRING);
+    }
+
+    static List<SqlType> parameterTypes(PreparedStatements.Prepared prepared, SqlType undeclared) {
+        List<SqlType> declared = prepared.declared();
+        return IntStream.range(0, Math.max(prepared.parsed().placeholderCount(), declared.size()))
                 .mapToObj(i -> i < declared.size() && declared.get(i).kind() != Kind.UNKNOWN
                         ? declared.get(i)
-                        : SqlType.STRING)
+                        : undeclared)
                 .toList();
     }
 

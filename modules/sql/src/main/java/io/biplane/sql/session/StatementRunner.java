@@ -158,6 +158,9 @@ final class StatementRunner {
                                 : plan(request, work)
                                         .flatMap(plan -> schema.copy(
                                                 create, plan.columns(), List.of(), work)));
+            case ChangefeedStatement feed
+            when prepared.parsed().placeholderCount() > 0 ->
+                recovery(ChangefeedParameters.bind(feed, prepared, parameters), work);
             case Statement _
             when !parameters.isEmpty() ->
                 throw new SqlException(
@@ -455,7 +458,9 @@ final class StatementRunner {
                         .map(types -> new StatementDescription(types, RangeRunner.columns(range)));
             case RecoveryStatement recovery ->
                 Promise.ready(new StatementDescription(
-                        List.of(), columns(controlPlane.recovery().columns(recovery))));
+                        recovery instanceof ChangefeedStatement feed
+                                ? ChangefeedParameters.types(feed, prepared)
+                                : List.of(), columns(controlPlane.recovery().columns(recovery))));
             case JobStatement jobs ->
                 withShown(jobs.ids(), prepared, false, work)
                         .flatMap(request -> plans.plan(request, transaction.changedCatalog(), work))
