@@ -7,6 +7,7 @@ import io.biplane.junit.sim.History;
 import io.biplane.junit.sim.Load;
 import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
+import io.biplane.junit.sim.Topics;
 import io.biplane.junit.sim.VirtualCluster;
 import io.biplane.kernel.sim.Simulation;
 
@@ -27,7 +28,7 @@ import java.lang.annotation.Target;
  *
  * <p>The constructor, {@code @BeforeEach}, the test and {@code @AfterEach} may have parameters of
  * the types {@link Cluster}, {@link VirtualCluster}, {@link Sql}, {@link Chaos}, {@link Load},
- * {@link History}, {@link SimClock} and {@link SimRandom}, which is seeded from the run. A test
+ * {@link History}, {@link Topics}, {@link SimClock} and {@link SimRandom}, which is seeded from the run. A test
  * with a {@link Simulation} parameter has no cluster: it starts its own actors on simulated
  * machines, which process their messages in a random order. Each seed gets a new instance of the
  * class. Other extensions, such as Mockito's, prepare that instance. JUnit creates one more outside

@@ -3,6 +3,7 @@ package io.biplane.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import library.Cases;
+import library.Consuming;
 import library.Library;
 
 import org.junit.jupiter.api.AfterEach;
@@ -100,6 +101,11 @@ class SpringTest {
                 .doesNotContain("cluster 0.00", "migrations 0.00", "context 0.00");
         assertThat(output.getOut())
                 .contains("Features.work, per run: " + entries.get("biplane.times"));
+    }
+
+    @Test
+    void a_bean_consumes_a_changefeed() {
+        assertPasses(Consuming.class, 1);
     }
 
     @Test

@@ -60,6 +60,7 @@ final class Application implements VirtualTime, Sockets.Listener {
     private final ConnectionReport report;
     private final Instances instances;
     private final ApplicationFaults faults;
+    private final Consumers consumers;
     private final ExecutorService threads = newExecutor();
     private final Logins logins = new Logins();
     private Runnable limitCheck = () -> {};
@@ -87,6 +88,7 @@ final class Application implements VirtualTime, Sockets.Listener {
         this.report = new ConnectionReport(test, sockets.taps());
         this.instances = new Instances(test, simulation, turns, sockets, border);
         this.faults = new ApplicationFaults(test, simulation, turns, sockets.taps(), report);
+        this.consumers = new Consumers(test, simulation, turns);
     }
 
     /** The virtual cluster whose health a cluster's load balancer checks. */
@@ -130,6 +132,10 @@ final class Application implements VirtualTime, Sockets.Listener {
 
     ApplicationFaults faults() {
         return faults;
+    }
+
+    Consumers consumers() {
+        return consumers;
     }
 
     Taps taps() {

@@ -62,12 +62,20 @@ public interface Chaos extends InstanceFaults {
      * test's commits first, and the seeds spread their faults over all of them.
      *
      * <p>If the test has {@link Apps instances}, half of the faults are {@link InstanceFaults} of 1
-     * to 40 seconds, one at a time.
+     * to 40 seconds, one at a time. If it has a changefeed, a third of the faults
+     * {@linkplain #restartChangefeed restart} it.
      *
      * <p>It needs a test that takes a {@code DataSource} or {@link Database}, and transactions that
      * write. The call returns at once. {@link Fault#heal} ends the faults.
      */
     Fault random();
+
+    /**
+     * Makes each running changefeed go back to its checkpoint, so that it sends its latest changes
+     * again. One second passes first, in which the feeds send what is committed. The fault is over
+     * when they have restarted.
+     */
+    Fault restartChangefeed();
 
     /**
      * Lets a commit of the application succeed, and resets its connection before the reply. pgjdbc

@@ -55,10 +55,14 @@ public final class CommitCount implements TestBody.Phases {
         faults().ifPresent(faults -> faults.spreadOver(this));
     }
 
-    /** Random faults end with the test method, since the code that cleans up makes no retries. */
+    /**
+     * Random faults and consumers end with the test method, since the code that cleans up makes no
+     * retries, and closes pools.
+     */
     @Override
     public void afterMethod() {
         faults().ifPresent(ApplicationFaults::stopRandom);
+        Optional.ofNullable(Application.current()).map(Application::consumers).ifPresent(Consumers::stop);
     }
 
     private static Optional<ApplicationFaults> faults() {

@@ -24,7 +24,8 @@ public final class Injected {
             new RunLoad(Optional.empty()),
             (History) Injected::history,
             RunDatabase.MAIN,
-            new RunApps());
+            new RunApps(),
+            new RunTopics());
 
     /** Name of the random stream that is a test's own. */
     public static final String RANDOM_STREAM = "test";
@@ -38,7 +39,8 @@ public final class Injected {
             Load.class,
             History.class,
             Database.class,
-            Apps.class);
+            Apps.class,
+            Topics.class);
 
     /** The types that make a test one of an application, with threads that take turns. */
     private static final List<Class<?>> OF_APPLICATIONS =

@@ -1,5 +1,6 @@
 package io.biplane.junit.sim;
 
+import io.biplane.base.random.SimRandom;
 import io.biplane.jdbc.thread.Turns;
 import io.biplane.jdbc.thread.Waits;
 import io.biplane.junit.shrink.TestTrace;
@@ -52,6 +53,9 @@ final class RandomFaults implements Fault {
 
     private static final int NODES_MIN = 3;
 
+    /** Of the faults of a test with a changefeed, the share that restart it. Our choice. */
+    private static final double RESTART_SHARE = 1.0 / 3;
+
     private final RunningTest test;
     private final Turns turns;
     private final Taps taps;
@@ -80,6 +84,7 @@ final class RandomFaults implements Fault {
     private long calmUntilNanos;
     private boolean isOn;
     private boolean isOutageStarting;
+    private boolean isRestartStarting;
 
     RandomFaults(
             RunningTest test,
@@ -139,6 +144,18 @@ final class RandomFaults implements Fault {
     }
 
     private ConnectionFault fault(String id, RandomPlan.Entry entry) {
+        if (Changefeeds.mayRun(test)) {
+            // A stream per step, which a test without a feed does not draw from.
+            SimRandom random = test.run().clusters().all().getFirst().simulation().random("application." + id);
+            if (random.chance(RESTART_SHARE)) {
+                long delayNanos = random.between(Changefeeds.SENDING_NANOS / 2, 2 * Changefeeds.SENDING_NANOS);
+                return new ConnectionFault(
+                        ConnectionFault.Kind.BEFORE_COMMIT,
+                        _ -> !isRestartStarting,
+                        0,
+                        _ -> beginRestart(id, delayNanos));
+            }
+        }
         if (entry.ofInstance().isPresent() && !Instances.here().all().isEmpty()) {
             return ofInstance(id, entry.ofInstance().get());
         }
@@ -241,6 +258,20 @@ final class RandomFaults implements Fault {
                 outages.add(RunChaos.inject(test, id, step, StepOutcome.Ending.values()));
                 isOutageStarting = false;
             });
+        });
+    }
+
+    /** It breaks no transaction, so it does not count against {@link #STRIKES_MAX}. */
+    private void beginRestart(String id, long delayNanos) {
+        isRestartStarting = true;
+        turns.spawnForTest("chaos-" + id, () -> {
+            Waits.uninterruptibly("the moment of a fault", () -> !isOn, delayNanos);
+            if (isOn && !Changefeeds.running(test).isEmpty()) {
+                test.claims().add(CLAIM, true);
+                steps.expect();
+                Changefeeds.restart(test, id);
+            }
+            isRestartStarting = false;
         });
     }
 

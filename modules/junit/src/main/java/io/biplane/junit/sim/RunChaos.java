@@ -63,6 +63,9 @@ final class RunChaos extends InstanceFaultCalls implements Chaos {
         if (!down.isEmpty()) {
             return new Down(down, Optional.of(id).filter(own -> read.forNanos().isPresent()));
         }
+        if (read.verb() instanceof ProcessVerb && read.verb().namesKafka()) {
+            return new KafkaDown(id);
+        }
         return read.forNanos().isEmpty() && LEAVING.contains(read.verb().effect())
                 ? new Drained(read, window(read).isEmpty())
                 : new Lasting(read);
@@ -143,6 +146,21 @@ final class RunChaos extends InstanceFaultCalls implements Chaos {
     @Override
     public Fault random() {
         return ApplicationFaults.here("random", 1).random();
+    }
+
+    @Override
+    public Fault restartChangefeed() {
+        RunningTest test = RunningTest.here();
+        String id = test.trace().nextStep();
+        test.runUntil(test.nowNanos() + Changefeeds.SENDING_NANOS);
+        if (test.trace().typed(id, "").isEmpty()) {
+            return leftOut(test);
+        }
+        Optional.ofNullable(Application.current())
+                .ifPresent(application -> application.consumers().expectDuplicate());
+        Fault fault = Changefeeds.restart(test, id);
+        test.awaitStep();
+        return fault;
     }
 
     @Override
@@ -296,6 +314,21 @@ final class RunChaos extends InstanceFaultCalls implements Chaos {
     /** Such a step has no window. */
     private static boolean isGivenUp(TimelineStep step) {
         return window(step).isEmpty() && RunningTest.here().trace().isGivenUp(step.id());
+    }
+
+    /** The Kafka machine is no node: only the end of its step starts it again. */
+    private record KafkaDown(String step) implements Fault {
+        @Override
+        public boolean isOver() {
+            return !RunningTest.here().run().isInForce(step);
+        }
+
+        @Override
+        public void heal() {
+            if (!isOver()) {
+                end("heal: " + step);
+            }
+        }
     }
 
     /** Something that goes on. */

@@ -153,6 +153,7 @@ public final class StrikeRun implements TestBody.Phases {
         } catch (RunEnded ended) {
             // The run reports the cause, and its tables can still be read.
         }
+        application.consumers().stop();
         tookNanos = test.nowNanos() - beganNanos;
         statementCount = recording.statementCount();
         observation = recording.finish(quietNanos);
