@@ -4,7 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 
-/** Variants of {@link OrderService}, each with a bug that an ordinary test does not find. */
+/** Variants of {@link OrderService} and {@link Storefront}, each with a bug that an ordinary test does not find. */
 record FaultyServices(DataSource db) {
     /** Retries the statements after 40001, but COMMIT can fail with 40001 too. */
     long commitOutsideTheRetryLoop(String sku, String req) throws Exception {
@@ -49,6 +49,11 @@ record FaultyServices(DataSource db) {
                 backOffOrThrow(e, attempt);
             }
         }
+    }
+
+    /** Takes each message of a changefeed for the newest version of its row. */
+    void blindOverwrite(String json) throws SQLException {
+        new Storefront(db).store(Storefront.OVERWRITE, json);
     }
 
     private static void backOffOrThrow(SQLException e, int attempt) throws Exception {
