@@ -11,12 +11,12 @@ import io.biplane.junit.sim.SimClock;
 import io.biplane.junit.sim.Sql;
 import io.biplane.junit.sim.Topics;
 
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -82,7 +82,10 @@ public class Feeds {
         CountDownLatch first = new CountDownLatch(1);
         topics.consume("t", message -> {
             assertThat(message.offset()).isEqualTo(nextOffsets[message.partition()]++);
-            execute(db, "INSERT INTO seen VALUES (" + message.partition() + ", " + message.offset() + ")");
+            execute(
+                    db,
+                    "INSERT INTO seen VALUES (" + message.partition() + ", " + message.offset()
+                            + ")");
             first.countDown();
             Thread.sleep(300);
         });
@@ -95,10 +98,13 @@ public class Feeds {
     }
 
     @BiplaneTest(seeds = 1)
-    void statements_of_pgjdbc(DataSource db, Sql sql, SimClock clock, Topics topics) throws Exception {
+    void statements_of_pgjdbc(DataSource db, Sql sql, SimClock clock, Topics topics)
+            throws Exception {
         sql.execute("CREATE TABLE t (k INT PRIMARY KEY, v INT)");
         clock.run("2s");
-        Object before = sql.query("SELECT cluster_logical_timestamp()::STRING").getFirst().getFirst();
+        Object before = sql.query("SELECT cluster_logical_timestamp()::STRING")
+                .getFirst()
+                .getFirst();
         sql.execute("INSERT INTO t VALUES (1, 1)");
         try (Connection connection = db.getConnection()) {
             Object job = first(
@@ -117,22 +123,33 @@ public class Feeds {
                 assertThat(pause.executeUpdate()).isOne();
             }
             clock.run("2s");
-            assertThat(first(connection, "status", "SELECT * FROM [SHOW CHANGEFEED JOBS] WHERE job_id = ?", job))
+            assertThat(first(
+                            connection,
+                            "status",
+                            "SELECT * FROM [SHOW CHANGEFEED JOBS] WHERE job_id = ?",
+                            job))
                     .isEqualTo("paused");
-            assertThatThrownBy(() -> first(connection, "", "CREATE CHANGEFEED FOR t INTO ?", (Object) null))
+            assertThatThrownBy(() ->
+                            first(connection, "", "CREATE CHANGEFEED FOR t INTO ?", (Object) null))
                     .hasMessageContaining("other than NULL for $1");
-            assertThatThrownBy(() -> first(connection, "", "CREATE CHANGEFEED INTO 'null://' AS SELECT * FROM t WHERE k = ?", 1))
+            assertThatThrownBy(() -> first(
+                            connection,
+                            "",
+                            "CREATE CHANGEFEED INTO 'null://' AS SELECT * FROM t WHERE k = ?",
+                            1))
                     .hasMessageContaining("a placeholder in the query");
 
             connection.setAutoCommit(false);
-            try (PreparedStatement feed = connection.prepareStatement("CREATE CHANGEFEED FOR t WITH cursor = ?")) {
+            try (PreparedStatement feed =
+                    connection.prepareStatement("CREATE CHANGEFEED FOR t WITH cursor = ?")) {
                 feed.setObject(1, before);
                 feed.setFetchSize(1);
                 ResultSet rows = feed.executeQuery();
                 for (int v = 1; v <= 3; v++) {
                     assertThat(rows.next()).isTrue();
                     assertThat(rows.getString("table")).isEqualTo("t");
-                    assertThat(new String(rows.getBytes("value"), StandardCharsets.UTF_8)).isEqualTo(row(1, v));
+                    assertThat(new String(rows.getBytes("value"), StandardCharsets.UTF_8))
+                            .isEqualTo(row(1, v));
                     sql.execute("UPDATE t SET v = v + 1");
                 }
             }
@@ -162,10 +179,15 @@ public class Feeds {
     }
 
     @BiplaneTest(seeds = 1)
-    void consumer_throws_unawaited(DataSource db, Sql sql, SimClock clock, Topics topics) throws SQLException {
+    void consumer_throws_unawaited(DataSource db, Sql sql, SimClock clock, Topics topics)
+            throws SQLException {
         sql.execute("CREATE TABLE t (k INT PRIMARY KEY, v INT)");
         try (Connection connection = db.getConnection()) {
-            first(connection, "job_id", "CREATE CHANGEFEED FOR t INTO ?", "kafka://b?sasl_password=hush");
+            first(
+                    connection,
+                    "job_id",
+                    "CREATE CHANGEFEED FOR t INTO ?",
+                    "kafka://b?sasl_password=hush");
         }
         topics.consume("t", _ -> execute(db, "SELECT * FROM missing"));
         sql.execute("INSERT INTO t VALUES (1, 0)");

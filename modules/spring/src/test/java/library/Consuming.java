@@ -21,11 +21,14 @@ public class Consuming {
     void gets_duplicates(
             @Autowired Books books, @Autowired JdbcTemplate jdbc, Topics topics, Chaos chaos) {
         jdbc.execute("CREATE TABLE gifts (title TEXT PRIMARY KEY)");
-        jdbc.execute("CREATE CHANGEFEED FOR gifts INTO 'kafka://broker' WITH min_checkpoint_frequency = '1s'");
+        jdbc.execute(
+                "CREATE CHANGEFEED FOR gifts INTO 'kafka://broker' WITH min_checkpoint_frequency = '1s'");
         topics.consume("gifts", message -> books.add(message.key() + message.offset()));
         jdbc.update("INSERT INTO gifts VALUES ('Emma')");
         chaos.restartChangefeed();
         topics.catchUp();
-        assertThat(books.count()).isGreaterThan(1).isEqualTo(topics.read("gifts").size());
+        assertThat(books.count())
+                .isGreaterThan(1)
+                .isEqualTo(topics.read("gifts").size());
     }
 }

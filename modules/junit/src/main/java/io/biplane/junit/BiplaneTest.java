@@ -28,11 +28,11 @@ import java.lang.annotation.Target;
  *
  * <p>The constructor, {@code @BeforeEach}, the test and {@code @AfterEach} may have parameters of
  * the types {@link Cluster}, {@link VirtualCluster}, {@link Sql}, {@link Chaos}, {@link Load},
- * {@link History}, {@link Topics}, {@link SimClock} and {@link SimRandom}, which is seeded from the run. A test
- * with a {@link Simulation} parameter has no cluster: it starts its own actors on simulated
- * machines, which process their messages in a random order. Each seed gets a new instance of the
- * class. Other extensions, such as Mockito's, prepare that instance. JUnit creates one more outside
- * any run, so a constructor must only store its arguments.
+ * {@link History}, {@link Topics}, {@link SimClock} and {@link SimRandom}, which is seeded from the
+ * run. A test with a {@link Simulation} parameter has no cluster: it starts its own actors on
+ * simulated machines, which process their messages in a random order. Each seed gets a new instance
+ * of the class. Other extensions, such as Mockito's, prepare that instance. JUnit creates one more
+ * outside any run, so a constructor must only store its arguments.
  *
  * <p>A test with a {@code DataSource}, {@code Database} or {@code ExecutorService} parameter runs
  * an application's own JDBC code and threads in virtual time. It needs the Java agent, and has no

@@ -27,7 +27,8 @@ class TopicsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"read_without_an_application", "consumer_with_jdbc", "statements_of_pgjdbc"})
+    @ValueSource(
+            strings = {"read_without_an_application", "consumer_with_jdbc", "statements_of_pgjdbc"})
     void passes(String test) {
         Launched launched = launch(test, "biplane.shrink", "0");
         assertThat(launched.messages()).isEmpty();

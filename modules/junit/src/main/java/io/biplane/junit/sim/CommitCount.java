@@ -62,7 +62,9 @@ public final class CommitCount implements TestBody.Phases {
     @Override
     public void afterMethod() {
         faults().ifPresent(ApplicationFaults::stopRandom);
-        Optional.ofNullable(Application.current()).map(Application::consumers).ifPresent(Consumers::stop);
+        Optional.ofNullable(Application.current())
+                .map(Application::consumers)
+                .ifPresent(Consumers::stop);
     }
 
     private static Optional<ApplicationFaults> faults() {

@@ -160,8 +160,12 @@ final class Consumers {
                     test.trace()
                             .remark("the consumer of '" + topic + "' failed at offset "
                                     + stored.offset() + " of partition " + stored.partition()
-                                    + (key.isEmpty() ? ", a resolved message" : ", key " + Visible.line(key))
-                                    + (firstOffset == null ? "" : ", a duplicate of offset " + firstOffset));
+                                    + (key.isEmpty()
+                                            ? ", a resolved message"
+                                            : ", key " + Visible.line(key))
+                                    + (firstOffset == null
+                                            ? ""
+                                            : ", a duplicate of offset " + firstOffset));
                 }
             } finally {
                 isBusy = false;

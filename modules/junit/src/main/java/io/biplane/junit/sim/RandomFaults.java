@@ -146,9 +146,11 @@ final class RandomFaults implements Fault {
     private ConnectionFault fault(String id, RandomPlan.Entry entry) {
         if (Changefeeds.mayRun(test)) {
             // A stream per step, which a test without a feed does not draw from.
-            SimRandom random = test.run().clusters().all().getFirst().simulation().random("application." + id);
+            SimRandom random =
+                    test.run().clusters().all().getFirst().simulation().random("application." + id);
             if (random.chance(RESTART_SHARE)) {
-                long delayNanos = random.between(Changefeeds.SENDING_NANOS / 2, 2 * Changefeeds.SENDING_NANOS);
+                long delayNanos = random.between(
+                        Changefeeds.SENDING_NANOS / 2, 2 * Changefeeds.SENDING_NANOS);
                 return new ConnectionFault(
                         ConnectionFault.Kind.BEFORE_COMMIT,
                         _ -> !isRestartStarting,

@@ -22,7 +22,11 @@ public interface Topics {
      * @param value JSON; null with {@code envelope = 'key_only'}
      */
     record Message(
-            String topic, int partition, long offset, @Nullable String key, @Nullable String value) {}
+            String topic,
+            int partition,
+            long offset,
+            @Nullable String key,
+            @Nullable String value) {}
 
     /** The application's consumer code. Whatever it throws fails the test. */
     @FunctionalInterface

@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param topics the names of its tables if the sink is not Kafka
  * @param highWater zero until the first checkpoint
  */
-public record StoredFeed(JobRecord job, boolean isToKafka, List<String> topics, Timestamp highWater) {
+public record StoredFeed(
+        JobRecord job, boolean isToKafka, List<String> topics, Timestamp highWater) {
     /** Empty for a job of another type. */
     public static Optional<StoredFeed> of(JobRecord job) {
         if (!job.spec().type().equals(ChangefeedJob.NAME)) {

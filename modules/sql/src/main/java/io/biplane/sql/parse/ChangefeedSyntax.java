@@ -55,7 +55,8 @@ final class ChangefeedSyntax {
                     Optional.ofNullable(context.expr()).map(exprs::expr));
         }
         if (context.select() != null
-                && !Trees.findAllTokenNodes(context.select(), BiplaneSqlParser.PLACEHOLDER).isEmpty()) {
+                && !Trees.findAllTokenNodes(context.select(), BiplaneSqlParser.PLACEHOLDER)
+                        .isEmpty()) {
             throw SqlError.unsupported(
                             "a placeholder in the query of a changefeed",
                             "Write the value as a constant.",
@@ -143,9 +144,7 @@ final class ChangefeedSyntax {
                         + (create.query().isPresent()
                                 ? ""
                                 : " FOR TABLE " + Unparser.list(create.tables(), Unparser::table))
-                        + create.sink()
-                                .map(uri -> " INTO " + value(uri))
-                                .orElse("")
+                        + create.sink().map(uri -> " INTO " + value(uri)).orElse("")
                         + (create.options().isEmpty()
                                 ? ""
                                 : " WITH OPTIONS ("
@@ -161,9 +160,7 @@ final class ChangefeedSyntax {
 
     private static String option(Map.Entry<String, String> option) {
         return option.getKey()
-                + (option.getValue().isEmpty()
-                        ? ""
-                        : " = " + value(option.getValue()));
+                + (option.getValue().isEmpty() ? "" : " = " + value(option.getValue()));
     }
 
     private static String value(String text) {

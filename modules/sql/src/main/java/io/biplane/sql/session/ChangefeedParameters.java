@@ -20,7 +20,8 @@ import java.util.function.UnaryOperator;
 final class ChangefeedParameters {
     private ChangefeedParameters() {}
 
-    static List<SqlType> types(ChangefeedStatement statement, PreparedStatements.Prepared prepared) {
+    static List<SqlType> types(
+            ChangefeedStatement statement, PreparedStatements.Prepared prepared) {
         return SettingStatements.parameterTypes(
                 prepared,
                 statement instanceof ChangefeedStatement.Show ? SqlType.INT8 : SqlType.STRING);
@@ -28,7 +29,9 @@ final class ChangefeedParameters {
 
     /** The statement with the values in place of its placeholders. */
     static ChangefeedStatement bind(
-            ChangefeedStatement statement, PreparedStatements.Prepared prepared, List<?> parameters) {
+            ChangefeedStatement statement,
+            PreparedStatements.Prepared prepared,
+            List<?> parameters) {
         List<SqlType> types = types(statement, prepared);
         Object[] values = ParameterValues.convert(parameters, types, SessionInfo.NONE);
         IntFunction<String> text = number -> {

@@ -460,7 +460,8 @@ final class StatementRunner {
                 Promise.ready(new StatementDescription(
                         recovery instanceof ChangefeedStatement feed
                                 ? ChangefeedParameters.types(feed, prepared)
-                                : List.of(), columns(controlPlane.recovery().columns(recovery))));
+                                : List.of(),
+                        columns(controlPlane.recovery().columns(recovery))));
             case JobStatement jobs ->
                 withShown(jobs.ids(), prepared, false, work)
                         .flatMap(request -> plans.plan(request, transaction.changedCatalog(), work))
