@@ -301,8 +301,9 @@ public final class BatchEvaluator {
         if (stale.isPresent()) {
             return Evaluation.failed(stale.get());
         }
-        // A transaction's own refresh must not push its commit.
-        note(batch, pass, at, batch.view().reader().isPresent() || lookedTo.isAfter(at) ? at : now);
+        // A transaction's own refresh must not push its commit. A future one lies above the clock.
+        boolean isExact = batch.view().reader().isPresent() || lookedTo.isAfter(at);
+        note(batch, pass, at, isExact ? at : now.max(at));
         return new Evaluation(new BatchReply.Ok(pass.responses(), at), Optional.empty(), at);
     }
 
