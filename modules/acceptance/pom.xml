@@ -20,7 +20,7 @@
 
   <dependencies>
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-cli</artifactId><scope>test</scope></dependency>
-    <!-- For RunFingerprint alone. -->
+    <!-- For RunFingerprint and Batches alone. -->
     <dependency><groupId>io.biplane</groupId><artifactId>biplane-bench</artifactId><version>${project.version}</version><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>

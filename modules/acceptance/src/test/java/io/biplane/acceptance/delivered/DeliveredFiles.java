@@ -20,7 +20,7 @@ final class DeliveredFiles {
     }
 
     /** Those whose paths start with one of the prefixes, each of which must match a file. */
-    static List<Path> startingWith(List<String> prefixes) throws IOException {
+    private static List<Path> startingWith(List<String> prefixes) throws IOException {
         try (Stream<Path> walk = Files.walk(SCENARIOS)) {
             List<Path> files =
                     walk.filter(path -> path.toString().endsWith(".yaml")).toList();

@@ -6,11 +6,13 @@ import io.biplane.bench.determinism.RunFingerprint;
 import io.biplane.bench.determinism.RunFingerprint.Ending;
 import io.biplane.runner.BiplaneEngine;
 import io.biplane.testkit.ChildJvm;
+import io.biplane.testkit.Slice;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,26 +30,16 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The bundled scenarios pass, and a second process repeats some of them byte for byte, reports
- * included. The second process decodes every message between hosts from its bytes.
+ * The bundled scenarios pass, and a second process repeats those of the {@link Slice} byte for
+ * byte, reports included. The second process decodes every message between hosts from its bytes.
  *
  * <p>{@code -Dbiplane.seeds=N} runs all with seeds 1 to N, and {@code -Dbiplane.repeat=all} repeats
  * all.
  */
 @Tag("slow")
 final class DeliveredScenariosTest {
-    /** A short scenario of each area. The second process starts cold, so each event costs more. */
-    private static final List<String> REPEATED = List.of(
-            "backup/coordinator-killed.yaml",
-            "faults/standard.yaml",
-            "faults/throttled-snapshots.yaml",
-            "operations/schema-change.yaml",
-            "operations/system-rolled-back.yaml",
-            "outages/queueing-hidden.yaml",
-            "pgbench/sums.yaml",
-            "regions/global-table.yaml",
-            "replication/random-faults.yaml",
-            "transactions/deadlock.yaml");
+    /** The second process starts cold, so each event costs more. */
+    private static final int REPEATED_COUNT = 6;
 
     private static final int SEEDS = Integer.getInteger("biplane.seeds", 1);
     /** For few runs the second compiler costs more than it saves. */
@@ -93,20 +85,11 @@ final class DeliveredScenariosTest {
         second.onExit().thenRun(() -> THREADS.setCorePoolSize(2));
     }
 
-    /** The first file is among them, so that any selection repeats one. */
-    private static List<Path> someFiles() throws IOException {
-        List<Path> files = files();
-        List<Path> named = DeliveredFiles.startingWith(REPEATED);
-        return files.stream()
-                .filter(file -> named.contains(file) || file.equals(files.getFirst()))
-                .toList();
-    }
-
     private static void startSecondProcess() throws IOException {
         List<String> arguments = new ArrayList<>();
         arguments.add(folder.resolve("second").toString());
         arguments.add(String.valueOf(SEEDS));
-        repeated = REPEATS_ALL ? files() : someFiles();
+        repeated = REPEATS_ALL ? files() : Slice.sample(files(), REPEATED_COUNT);
         repeated.forEach(file -> arguments.add(file.toString()));
         printed = folder.resolve("second.txt");
         second = ChildJvm.of(FingerprintPrinter.class, FEW_RUNS, arguments)
@@ -137,6 +120,7 @@ final class DeliveredScenariosTest {
     }
 
     @Test
+    @ExtendWith(Slice.class)
     void a_second_process_repeats_runs_byte_for_byte() throws Exception {
         List<String> lines = new ArrayList<>();
         for (Path file : repeated) {

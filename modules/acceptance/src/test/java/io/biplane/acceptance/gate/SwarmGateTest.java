@@ -2,14 +2,17 @@ package io.biplane.acceptance.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.biplane.bench.mutants.Batches;
 import io.biplane.cli.command.BiplaneCommand;
 import io.biplane.runner.BiplaneEngine;
 import io.biplane.search.process.CliEnvironment;
 import io.biplane.search.process.Interruption;
 import io.biplane.search.process.Timings;
+import io.biplane.testkit.Slice;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.ByteArrayOutputStream;
@@ -38,6 +41,9 @@ class SwarmGateTest {
     private static final String MIXED = FILES + "mixed.yaml";
     private static final String RECORDS = FILES + "records.yaml";
     private static final List<String> GATED = List.of(DENSE, MIXED, RECORDS);
+    private static final List<String> TOGETHER = Stream.of("backups", "failback", "upgrade")
+            .map(name -> SCENARIOS + "together/" + name + ".yaml")
+            .toList();
 
     @TempDir
     private Path folder;
@@ -70,11 +76,8 @@ class SwarmGateTest {
     @Test
     void backups_replication_splits_and_schema_changes_hold_under_faults() {
         String printed = gate(
-                SCENARIOS + "together/backups.yaml",
-                SCENARIOS + "together/failback.yaml",
-                SCENARIOS + "together/upgrade.yaml",
-                "--seeds=1..3",
-                "--floor=range_split=1");
+                Stream.concat(TOGETHER.stream(), Stream.of("--seeds=1..3", "--floor=range_split=1"))
+                        .toArray(String[]::new));
 
         assertThat(printed).contains("HELD  9 of 9 runs");
     }
@@ -82,16 +85,38 @@ class SwarmGateTest {
     /** A file that fails by itself finds no mutant, and a change of the product may make it so. */
     @Test
     void no_file_for_mutants_is_broken_by_its_first_seed_without_one() throws IOException {
-        List<String> arguments = new ArrayList<>(List.of("--seeds=1"));
-        for (String floor : List.of("runs", "faults", "sometimes", "served", "canary")) {
-            arguments.add("--floor=" + floor + "=0");
-        }
+        assertNoFailure(filesForMutants(), "1", "runs", "served");
+        Batches.run(1);
+    }
+
+    /** A few seeds need not reach every fault, so the fixed seeds above hold those minimums. */
+    @Test
+    @ExtendWith(Slice.class)
+    void the_seeds_of_the_slice_find_no_bug() throws IOException {
+        int seed = Slice.number();
+        List<String> gated = new ArrayList<>(GATED);
+        gated.add(SCENARIOS + "faults/standard.yaml");
+        assertNoFailure(gated, seed + ".." + (seed + 2));
+        assertNoFailure(Slice.sample(TOGETHER, 1), String.valueOf(seed));
+        assertNoFailure(
+                Slice.sample(filesForMutants(), 10), String.valueOf(seed), "runs", "served");
+    }
+
+    private static List<String> filesForMutants() throws IOException {
         try (Stream<Path> files = Files.list(Path.of(FILES))) {
-            files.map(Path::toString)
+            return files.map(Path::toString)
                     .filter(file -> file.endsWith(".yaml") && !GATED.contains(file))
                     .sorted()
-                    .forEach(arguments::add);
+                    .toList();
         }
+    }
+
+    /** Each file must still have acknowledged operations. */
+    private void assertNoFailure(List<String> files, String seeds, String... waivedFloors) {
+        List<String> arguments = new ArrayList<>(files);
+        arguments.add("--seeds=" + seeds);
+        Stream.concat(Stream.of("faults", "sometimes", "canary"), Stream.of(waivedFloors))
+                .forEach(floor -> arguments.add("--floor=" + floor + "=0"));
 
         assertThat(gate(arguments.toArray(String[]::new))).doesNotContain("BROKEN");
     }

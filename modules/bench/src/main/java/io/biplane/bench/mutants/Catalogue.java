@@ -53,15 +53,15 @@ final class Catalogue {
         switch (word) {
             case "area" -> area = rest;
             case "bug" -> bugs.add(new Lines(rest, area));
-            case "plants", "with", "survives" -> last().words().put(word, rest);
+            case "plants", "with", "survives", "quick" -> last().words().put(word, rest);
             case "for" -> last().words().put(word, Property.named(rest).name());
             case "in" ->
                 // A changed source knows nothing of this package.
                 last().changes()
                         .add(Change.parse(rest.replace("Planted.", Planted.class.getName() + ".")));
             default ->
-                throw new IllegalArgumentException(
-                        "'" + word + "' is none of area, bug, plants, with, for, in, survives");
+                throw new IllegalArgumentException("'" + word
+                        + "' is none of area, bug, plants, with, for, in, survives, quick");
         }
     }
 
@@ -87,7 +87,8 @@ final class Catalogue {
                     words.getOrDefault("with", DENSE),
                     Optional.ofNullable(words.get("for")).map(Property::named),
                     changes,
-                    words.getOrDefault("survives", ""));
+                    words.getOrDefault("survives", ""),
+                    words.containsKey("quick"));
         }
     }
 }

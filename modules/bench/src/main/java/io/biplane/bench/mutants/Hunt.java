@@ -118,7 +118,7 @@ final class Hunt implements AutoCloseable {
             return Optional.empty();
         }
         if (budget.shrinkNanos().isEmpty()
-                || bug.scenario().equals(Seeds.STORM)
+                || Seeds.BUILT_IN.containsKey(bug.scenario())
                 || !bug.isDrawn()
                 || caught.worst().startsWith(Seeds.word(FailureClass.Kind.ABSENCE))) {
             return Optional.of(finding);
@@ -154,7 +154,7 @@ final class Hunt implements AutoCloseable {
 
     /** What a job prints: in the warm process, or in one of its own if the bug does not fit. */
     private List<String> planted(Seeds.Job job, SeedProcess warm) throws IOException {
-        Optional<List<String>> lines = warm.run(job);
+        Optional<List<String>> lines = warm.run(job.line());
         return lines.isPresent() ? lines.get() : apart(job);
     }
 
@@ -162,11 +162,11 @@ final class Hunt implements AutoCloseable {
     private static List<String> failures(
             Seeds.Kind kind, String scenario, String seed, SeedProcess warm) throws IOException {
         Seeds.Job job = new Seeds.Job(kind, "", "", scenario, seed, Long.MAX_VALUE);
-        return SeedLine.in(warm.run(job).orElseThrow()).get(0).failures();
+        return SeedLine.in(warm.run(job.line()).orElseThrow()).get(0).failures();
     }
 
     private String path(String scenario) {
-        return scenario.equals(Seeds.STORM)
+        return Seeds.BUILT_IN.containsKey(scenario)
                 ? scenario
                 : sources.root().resolve(scenario).toString();
     }
@@ -175,14 +175,14 @@ final class Hunt implements AutoCloseable {
         String changed = job.classes() + File.pathSeparator + classPath;
         // It is over before the second compiler's better code would pay.
         try (SeedProcess process = start(List.of("-XX:TieredStopAtLevel=1"), changed, job.bug())) {
-            return process.run(job).orElseThrow();
+            return process.run(job.line()).orElseThrow();
         }
     }
 
     private SeedProcess start(List<String> flags, String classPath, String name)
             throws IOException {
-        SeedProcess process =
-                new SeedProcess(flags, classPath, folder.resolve(name + ".errors.txt"));
+        SeedProcess process = new SeedProcess(
+                Seeds.class, flags, classPath, folder.resolve(name + ".errors.txt"));
         all.add(process);
         return process;
     }

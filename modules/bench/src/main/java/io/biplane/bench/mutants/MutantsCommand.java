@@ -157,7 +157,7 @@ public final class MutantsCommand implements Callable<Integer> {
             return ExitCode.BAD_SCENARIO.number();
         }
         try {
-            if (scenario.isPresent() && !scenario.get().equals(Seeds.STORM)) {
+            if (scenario.isPresent() && !Seeds.BUILT_IN.containsKey(scenario.get())) {
                 check(root.resolve(scenario.get()));
             }
         } catch (InvalidScenario invalid) {

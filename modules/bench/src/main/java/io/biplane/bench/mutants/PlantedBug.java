@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param aim the one property that has to notice it; empty: any
  * @param changes of sources; at least one of them marks that it ran ({@link Planted})
  * @param survives why nothing finds it and what was done; empty when it has to be found
+ * @param isQuick whether one of the first seeds is known to find it
  */
 record PlantedBug(
         String name,
@@ -21,14 +22,15 @@ record PlantedBug(
         String scenario,
         Optional<Property> aim,
         List<Change> changes,
-        String survives) {
+        String survives,
+        boolean isQuick) {
     PlantedBug {
         changes = List.copyOf(changes);
     }
 
     /** The same, looked for with another scenario. */
     PlantedBug with(String file) {
-        return new PlantedBug(name, area, plants, file, aim, changes, survives);
+        return new PlantedBug(name, area, plants, file, aim, changes, survives, isQuick);
     }
 
     /**

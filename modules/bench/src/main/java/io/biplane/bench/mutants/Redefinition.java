@@ -103,7 +103,8 @@ public final class Redefinition {
     private static Class<?> type(String name) {
         String type = name.substring(0, name.length() - ".class".length()).replace('/', '.');
         try {
-            return Class.forName(type, false, Redefinition.class.getClassLoader());
+            // Initialized now: what a mutant's initializer made would outlast the mutant.
+            return Class.forName(type, true, Redefinition.class.getClassLoader());
         } catch (ClassNotFoundException missing) {
             throw new IllegalStateException(missing);
         }

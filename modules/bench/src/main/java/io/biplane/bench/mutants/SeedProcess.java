@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A virtual machine that runs {@link Seeds}, from this side. One job at a time. */
+/** A virtual machine that answers as {@link Seeds} does, from this side. One job at a time. */
 final class SeedProcess implements AutoCloseable {
     private final Process process;
     private final Path errors;
@@ -26,7 +26,8 @@ final class SeedProcess implements AutoCloseable {
      * @param flags go before the class path
      * @param errors file for what it says on standard error
      */
-    SeedProcess(List<String> flags, String classPath, Path errors) throws IOException {
+    SeedProcess(Class<?> main, List<String> flags, String classPath, Path errors)
+            throws IOException {
         this.errors = errors;
         this.process = FreshJvm.plain()
                 .withClassPath(classPath)
@@ -36,7 +37,7 @@ final class SeedProcess implements AutoCloseable {
                         || flag.matches("-XX:.*(Tiered|Inline|HugePages|StackTrace).*"))
                 .withFlags(List.of("-XX:+UseSerialGC", "-Xmx2g", "-Xmn1000m"))
                 .withFlags(flags)
-                .process(Seeds.class.getName(), List.of())
+                .process(main.getName(), List.of())
                 .redirectError(errors.toFile())
                 .start();
         this.jobs = new OutputStreamWriter(process.getOutputStream(), StandardCharsets.UTF_8);
@@ -49,8 +50,8 @@ final class SeedProcess implements AutoCloseable {
      *
      * @return what it printed; empty when the changed classes need a process of their own
      */
-    Optional<List<String>> run(Seeds.Job job) throws IOException {
-        jobs.write(job.line() + "\n");
+    Optional<List<String>> run(String job) throws IOException {
+        jobs.write(job + "\n");
         jobs.flush();
         List<String> lines = new ArrayList<>();
         String line = answers.readLine();
@@ -59,7 +60,7 @@ final class SeedProcess implements AutoCloseable {
             line = answers.readLine();
         }
         if (line == null) {
-            throw new IOException("the process for " + job.bug() + " has ended; see " + errors);
+            throw new IOException("the process of the mutants has ended; see " + errors);
         }
         return lines.contains(Seeds.UNFIT) ? Optional.empty() : Optional.of(lines);
     }

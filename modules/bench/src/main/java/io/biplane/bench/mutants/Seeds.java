@@ -2,6 +2,7 @@ package io.biplane.bench.mutants;
 
 import com.sun.management.OperatingSystemMXBean;
 
+import io.biplane.base.invariant.InvariantViolation;
 import io.biplane.bench.storm.Storm;
 import io.biplane.raft.RaftInvariantViolation;
 import io.biplane.runner.api.RunHeader;
@@ -24,7 +25,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /**
  * A process of its own that runs a swarm's seeds: reads a {@link Job} a line, and prints what
@@ -39,8 +42,9 @@ final class Seeds {
     /** Before the text of a {@link Shrunk}. */
     static final String SHRUNK = "shrunk\t";
 
-    /** In place of a scenario's file: a Raft group alone, harassed ({@link Storm}). */
-    static final String STORM = "storm";
+    /** Searches that stand in place of a scenario's file, by name. Each takes a seed. */
+    static final Map<String, LongConsumer> BUILT_IN =
+            Map.of("storm", Storm::blow, "batches", Batches::run);
 
     /** In place of a build's id: no build is as this one. */
     private static final String BUILD = "planted";
@@ -71,7 +75,7 @@ final class Seeds {
      * @param bug that is planted, for whoever reads the output; empty when none is
      * @param folder the bug's, with its changed classes, which are put in before and taken out
      *     again unless they are on the class path; empty when nothing is planted
-     * @param scenario path of the file, or {@link #STORM}
+     * @param scenario path of the file, or a name in {@link #BUILT_IN}
      * @param budgetNanos processor time for all seeds
      */
     record Job(
@@ -153,7 +157,8 @@ final class Seeds {
     /** Until a seed is broken in which the bug did something; all seeds when nothing is planted. */
     private void search(Job job) throws IOException, InvalidScenario {
         long beganAt = PROCESS.getProcessCpuTime();
-        Look look = job.scenario().equals(STORM) ? Seeds::storm : scenario(job, beganAt);
+        LongConsumer builtIn = BUILT_IN.get(job.scenario());
+        Look look = builtIn != null ? seed -> failures(builtIn, seed) : scenario(job, beganAt);
         Planted.take();
         boolean isMet = false;
         for (long seed : SeedList.parse(job.seeds()).seeds()) {
@@ -192,11 +197,11 @@ final class Seeds {
                 .map(run -> run.failures().stream().map(Seeds::words).toList());
     }
 
-    private static Optional<List<String>> storm(long seed) {
+    private static Optional<List<String>> failures(LongConsumer search, long seed) {
         try {
-            Storm.blow(seed);
+            search.accept(seed);
             return Optional.of(List.of());
-        } catch (RaftInvariantViolation violation) {
+        } catch (RaftInvariantViolation | InvariantViolation violation) {
             return Optional.of(List.of(words(FailureClass.ofInvariant(violation.getMessage()))));
         } catch (RuntimeException failure) {
             return Optional.of(List.of(words(FailureClass.ofException(failure))));

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.biplane.testkit.ChildJvm;
 import io.biplane.testkit.Golden;
+import io.biplane.testkit.Slice;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.ByteArrayOutputStream;
@@ -14,6 +16,8 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** {@code biplane mutants} as its user meets it. */
 class MutantsCommandTest {
@@ -42,32 +46,36 @@ class MutantsCommandTest {
     }
 
     /**
-     * From the change of a source to the table: commits do not prove that what they have read is
-     * unchanged, and the history is not serializable. Without the change the seed holds, or nothing
-     * would be found.
+     * From the change of a source to the table, for the mutants of the slice. One of the first
+     * three seeds found each when it was marked {@code quick}. If a hundred do not, its check or
+     * its scenario has lost something.
      */
     @Test
     @Tag("slow")
-    void a_planted_bug_is_found_and_what_was_known_of_others_stays(@TempDir Path folder)
+    @ExtendWith(Slice.class)
+    void the_mutants_of_the_slice_are_found_and_what_was_known_of_others_stays(@TempDir Path folder)
             throws Exception {
         Files.writeString(
                 folder.resolve("findings.tsv"),
-                Finding.HEAD + "\nraft-vote-before-write\tdense\t60\t60\t9\t9\t0\t\n");
-        int code = run(
-                "txn-gets-are-not-checked",
-                "--seeds",
-                "1..3",
-                "--no-shrink",
-                "--out",
-                folder.toString());
-        assertThat(out.toString(StandardCharsets.UTF_8)).contains("1 of 1 found");
-        assertThat(code).as(err.toString(StandardCharsets.UTF_8)).isZero();
+                Finding.HEAD + "\nraft-longer-log-wins\tstorm\t60\t60\t9\t9\t0\t\n");
+        List<String> names = Slice.sample(
+                Catalogue.read(ScenarioMutant.ROOT).stream()
+                        .filter(PlantedBug::isQuick)
+                        .map(PlantedBug::name)
+                        .toList(),
+                8);
+        List<String> arguments = new ArrayList<>(names);
+        arguments.addAll(List.of(
+                "--seeds=1..100", "--budget=1h", "--jobs=1", "--no-shrink", "--out=" + folder));
+
+        int code = run(arguments.toArray(String[]::new));
+
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("8 of 8 found");
+        assertThat(code).as("%s%s", out, err).isZero();
         assertThat(Files.readString(folder.resolve("findings.tsv")))
-                .contains(
-                        "raft-vote-before-write\tdense\t60",
-                        "txn-gets-are-not-checked\twrite-skew\t60");
+                .contains("raft-longer-log-wins\tstorm\t60", names.getFirst() + "\t");
         assertThat(Files.readString(folder.resolve("table.md")))
-                .contains("| `txn-gets-are-not-checked` | ");
+                .contains("| `" + names.getFirst() + "` | ");
     }
 
     /** One write that waits for the slow disk is all it takes. */

@@ -32,7 +32,7 @@ class PlantedBugsTest {
             assertThat(bug.isMarked()).as("%s marks that it ran", bug.name()).isTrue();
             assertThat(bug.scenario())
                     .satisfiesAnyOf(
-                            name -> assertThat(name).isEqualTo(Seeds.STORM),
+                            name -> assertThat(Seeds.BUILT_IN).containsKey(name),
                             name -> assertThat(ScenarioMutant.ROOT.resolve(name))
                                     .exists());
         }

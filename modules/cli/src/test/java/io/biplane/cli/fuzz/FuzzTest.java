@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.biplane.runner.api.ThresholdResult;
 import io.biplane.scenario.expect.Scope;
 import io.biplane.testbed.result.Outcome;
+import io.biplane.testkit.Slice;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,6 +73,13 @@ class FuzzTest {
                 assertThat(found(first + tries * Fuzzing.words().size(), 1)).isEmpty();
             }
         }
+    }
+
+    @Test
+    @Tag("slow")
+    @ExtendWith(Slice.class)
+    void when_theSliceDrawsScenarios_then_theirRunsHaveResults() throws Exception {
+        assertThat(found(Slice.number(), RUNS)).isEmpty();
     }
 
     /** Drawn as 10046: the summary had nothing to measure where the files have no operations. */
