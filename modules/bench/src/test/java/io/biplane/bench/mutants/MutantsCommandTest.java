@@ -70,8 +70,8 @@ class MutantsCommandTest {
 
         int code = run(arguments.toArray(String[]::new));
 
-        assertThat(out.toString(StandardCharsets.UTF_8)).contains("8 of 8 found");
         assertThat(code).as("%s%s", out, err).isZero();
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("8 of 8 found");
         assertThat(Files.readString(folder.resolve("findings.tsv")))
                 .contains("raft-longer-log-wins\tstorm\t60", names.getFirst() + "\t");
         assertThat(Files.readString(folder.resolve("table.md")))
