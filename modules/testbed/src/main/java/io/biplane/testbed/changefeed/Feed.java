@@ -90,16 +90,14 @@ final class Feed {
         return marks;
     }
 
-    List<FeedMessage> owed() {
-        return history.orElseThrow().owed();
-    }
+    /** Empty for {@code null://}, and if rows were preloaded after its start. */
+Optional<List<FeedMessage>> owed() { return history.flatMap(FeedHistory::owed); }
 
     void onChange(ChangefeedChange change, long nowNanos) {
         switch (change) {
             case ChangefeedChange.Started started -> {
-                if (statuses.isEmpty()) {
-                    virtualCluster = started.virtualCluster();
-                } else {
+                virtualCluster = started.virtualCluster();
+if (!statuses.isEmpty()) {
                     restarts.merge(nowNanos, 1L, Long::sum);
                 }
                 statuses.put(nowNanos, JobStatus.RUNNING.word());

@@ -1,5 +1,7 @@
 package io.biplane.testbed.changefeed;
 
+import io.biplane.base.codec.DeclaredLength;
+import io.biplane.base.key.Padding;
 import io.biplane.base.key.Key;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
@@ -30,7 +32,10 @@ final class FeedHistory {
     /** Set when a failback begins, which puts another cluster's versions below the feed's mark. */
     private boolean isOver;
 
-    FeedHistory(SimCluster cluster, FeedOracle oracle) {
+    /** Whether a scenario's {@code data} has gone into the stores after the feed began. */
+private boolean isPreloadedLate;
+
+FeedHistory(SimCluster cluster, FeedOracle oracle) {
         this.cluster = cluster;
         this.oracle = oracle;
         this.spans = oracle.spans();
@@ -59,17 +64,16 @@ final class FeedHistory {
      * replica that has applied them is down.
      */
     void sample() {
-        if (!isOver) {
-            spans.stream()
-                    .flatMap(cluster.storedTables()::versions)
-                    .forEach(version -> of(version).putIfAbsent(version.at(), value(version)));
-        }
+        if (isOver) { return; }
+boolean isFirst = versions.isEmpty();
+spans.stream().flatMap(cluster.storedTables()::versions).filter(version -> !Padding.isKey(version.key())).forEach(version -> {
+boolean isNew = of(version).putIfAbsent(version.at(), value(version)) == null;
+isPreloadedLate |= isNew && !isFirst && DeclaredLength.isPreloaded(version.value());
+});
     }
 
-    List<FeedMessage> owed() {
-        sample();
-        return oracle.messages(versions);
-    }
+    /** Empty if the history has changed under the feed. */
+Optional<List<FeedMessage>> owed() { sample(); return isPreloadedLate ? Optional.empty() : Optional.of(oracle.messages(versions)); }
 
     private NavigableMap<Timestamp, Optional<byte[]>> of(Version version) {
         return versions.computeIfAbsent(version.key(), _ -> new TreeMap<>());

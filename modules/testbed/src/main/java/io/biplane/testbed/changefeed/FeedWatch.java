@@ -97,9 +97,7 @@ public final class FeedWatch {
             boolean isAmbiguous = feeds.stream()
                     .anyMatch(other -> other != feed
                             && other.oracle().job() == feed.oracle().job());
-            Optional<Guarantees> check = feed.oracle().isIntoKafka() && !isAmbiguous
-                    ? Optional.of(new Guarantees(feed, clock))
-                    : Optional.empty();
+            Optional<Guarantees> check = feed.owed().filter(_ -> !isAmbiguous).map(owed -> new Guarantees(owed, feed.stored(), feed.marks(), clock));
             FeedCourse course =
                     feed.course(clock, feeds, check.map(Guarantees::changes).orElse(List.of()));
             if (!course.lag().isEmpty()) {
@@ -107,15 +105,18 @@ public final class FeedWatch {
             }
             Finding found = check.map(Guarantees::finding)
                     .orElseGet(() -> Finding.unknown(
-                            isAmbiguous
-                                    ? "not checked, because another cluster has a job of the same id"
-                                    : "not checked, because null:// keeps no messages"));
+                            "not checked, because " + whyUnchecked(feed, isAmbiguous)));
             findings.add(found.reworded(course.name() + ": " + found.detail()));
         }
         return new Results(courses, together(findings));
     }
 
-    /** One feed with evidence decides the check. The detail names those without. */
+    private static String whyUnchecked(Feed feed, boolean isAmbiguous) {
+if (!feed.oracle().isIntoKafka()) { return "null:// keeps no messages"; }
+return isAmbiguous ? "another cluster has a job of the same id" : "'data' filled its table after the set-up; create the feed in a step";
+}
+
+/** One feed with evidence decides the check. The detail names those without. */
     private static Finding together(List<Finding> findings) {
         String details = findings.isEmpty()
                 ? "no changefeed job has started"

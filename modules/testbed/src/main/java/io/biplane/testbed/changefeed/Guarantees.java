@@ -30,9 +30,7 @@ final class Guarantees {
 
     private final List<Finding> violations = new ArrayList<>();
 
-    Guarantees(Feed feed, RunClock clock) {
-        this(feed.owed(), feed.stored(), feed.marks(), clock);
-    }
+    
 
     /** @param marks the high-water marks, of which a later one is higher */
     Guarantees(
