@@ -140,10 +140,12 @@ class FeedRunsTest {
     }
 
     @Test
-void when_dataIsPreloadedUnderAFeed_then_onlyALaterFeedIsChecked() throws Exception {
-Files.writeString(folder.resolve("early.sql"), "CREATE CHANGEFEED FOR main_data INTO 'kafka://b'; SELECT pg_sleep(1);");
+    void when_dataIsPreloadedUnderAFeed_then_onlyALaterFeedIsChecked() throws Exception {
+        Files.writeString(
+                folder.resolve("early.sql"),
+                "CREATE CHANGEFEED FOR main_data INTO 'kafka://b'; SELECT pg_sleep(1);");
 
-VariantResult result = run("""
+        VariantResult result = run("""
                 clusters: { e: { nodes: 1, storage: heap, virtual_clusters: { main: { data: 64MB } } } }
                 setup: [early.sql]
                 load: { kv: { workload: kv, clients: 1, rate: 2/s } }
@@ -152,12 +154,14 @@ VariantResult result = run("""
                 horizon: 3s
                 """);
 
-assertThat(detailsOfPass(result)).satisfiesExactly(
-early -> assertThat(early).contains("not checked, because 'data' filled its table"),
-late -> assertThat(late).contains("versions delivered"));
-}
+        assertThat(detailsOfPass(result))
+                .satisfiesExactly(
+                        early -> assertThat(early)
+                                .contains("not checked, because 'data' filled its table"),
+                        late -> assertThat(late).contains("versions delivered"));
+    }
 
-@Test
+    @Test
     void when_theDefaultCheckHasNoEvidence_then_onlyAFeedIntoKafkaIsInconclusive()
             throws Exception {
         String sql = "CREATE TABLE t (id INT PRIMARY KEY); CREATE CHANGEFEED FOR t INTO '%s';";

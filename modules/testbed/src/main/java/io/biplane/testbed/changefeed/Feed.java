@@ -91,13 +91,15 @@ final class Feed {
     }
 
     /** Empty for {@code null://}, and if rows were preloaded after its start. */
-Optional<List<FeedMessage>> owed() { return history.flatMap(FeedHistory::owed); }
+    Optional<List<FeedMessage>> owed() {
+        return history.flatMap(FeedHistory::owed);
+    }
 
     void onChange(ChangefeedChange change, long nowNanos) {
         switch (change) {
             case ChangefeedChange.Started started -> {
                 virtualCluster = started.virtualCluster();
-if (!statuses.isEmpty()) {
+                if (!statuses.isEmpty()) {
                     restarts.merge(nowNanos, 1L, Long::sum);
                 }
                 statuses.put(nowNanos, JobStatus.RUNNING.word());

@@ -1,8 +1,8 @@
 package io.biplane.testbed.changefeed;
 
 import io.biplane.base.codec.DeclaredLength;
-import io.biplane.base.key.Padding;
 import io.biplane.base.key.Key;
+import io.biplane.base.key.Padding;
 import io.biplane.base.key.Span;
 import io.biplane.base.key.Timestamp;
 import io.biplane.recovery.changefeed.FeedMessage;
@@ -33,9 +33,9 @@ final class FeedHistory {
     private boolean isOver;
 
     /** Whether a scenario's {@code data} has gone into the stores after the feed began. */
-private boolean isPreloadedLate;
+    private boolean isPreloadedLate;
 
-FeedHistory(SimCluster cluster, FeedOracle oracle) {
+    FeedHistory(SimCluster cluster, FeedOracle oracle) {
         this.cluster = cluster;
         this.oracle = oracle;
         this.spans = oracle.spans();
@@ -64,16 +64,25 @@ FeedHistory(SimCluster cluster, FeedOracle oracle) {
      * replica that has applied them is down.
      */
     void sample() {
-        if (isOver) { return; }
-boolean isFirst = versions.isEmpty();
-spans.stream().flatMap(cluster.storedTables()::versions).filter(version -> !Padding.isKey(version.key())).forEach(version -> {
-boolean isNew = of(version).putIfAbsent(version.at(), value(version)) == null;
-isPreloadedLate |= isNew && !isFirst && DeclaredLength.isPreloaded(version.value());
-});
+        if (isOver) {
+            return;
+        }
+        boolean isFirst = versions.isEmpty();
+        spans.stream()
+                .flatMap(cluster.storedTables()::versions)
+                .filter(version -> !Padding.isKey(version.key()))
+                .forEach(version -> {
+                    boolean isNew = of(version).putIfAbsent(version.at(), value(version)) == null;
+                    isPreloadedLate |=
+                            isNew && !isFirst && DeclaredLength.isPreloaded(version.value());
+                });
     }
 
     /** Empty if the history has changed under the feed. */
-Optional<List<FeedMessage>> owed() { sample(); return isPreloadedLate ? Optional.empty() : Optional.of(oracle.messages(versions)); }
+    Optional<List<FeedMessage>> owed() {
+        sample();
+        return isPreloadedLate ? Optional.empty() : Optional.of(oracle.messages(versions));
+    }
 
     private NavigableMap<Timestamp, Optional<byte[]>> of(Version version) {
         return versions.computeIfAbsent(version.key(), _ -> new TreeMap<>());

@@ -97,7 +97,9 @@ public final class FeedWatch {
             boolean isAmbiguous = feeds.stream()
                     .anyMatch(other -> other != feed
                             && other.oracle().job() == feed.oracle().job());
-            Optional<Guarantees> check = feed.owed().filter(_ -> !isAmbiguous).map(owed -> new Guarantees(owed, feed.stored(), feed.marks(), clock));
+            Optional<Guarantees> check = feed.owed()
+                    .filter(_ -> !isAmbiguous)
+                    .map(owed -> new Guarantees(owed, feed.stored(), feed.marks(), clock));
             FeedCourse course =
                     feed.course(clock, feeds, check.map(Guarantees::changes).orElse(List.of()));
             if (!course.lag().isEmpty()) {
@@ -112,11 +114,15 @@ public final class FeedWatch {
     }
 
     private static String whyUnchecked(Feed feed, boolean isAmbiguous) {
-if (!feed.oracle().isIntoKafka()) { return "null:// keeps no messages"; }
-return isAmbiguous ? "another cluster has a job of the same id" : "'data' filled its table after the set-up; create the feed in a step";
-}
+        if (!feed.oracle().isIntoKafka()) {
+            return "null:// keeps no messages";
+        }
+        return isAmbiguous
+                ? "another cluster has a job of the same id"
+                : "'data' filled its table after the set-up; create the feed in a step";
+    }
 
-/** One feed with evidence decides the check. The detail names those without. */
+    /** One feed with evidence decides the check. The detail names those without. */
     private static Finding together(List<Finding> findings) {
         String details = findings.isEmpty()
                 ? "no changefeed job has started"

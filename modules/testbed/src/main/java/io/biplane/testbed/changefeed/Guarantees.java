@@ -30,8 +30,6 @@ final class Guarantees {
 
     private final List<Finding> violations = new ArrayList<>();
 
-    
-
     /** @param marks the high-water marks, of which a later one is higher */
     Guarantees(
             List<FeedMessage> owed,
