@@ -95,10 +95,13 @@ public final class Libraries {
                 && (isInFolder || domainOf(type).equals(domainOf(test)));
     }
 
-    /** {@code com.acme} for a class in {@code com.acme.shop}. */
+    /**
+     * {@code com.acme} for a class in {@code com.acme.shop}. Spring's sample applications share two
+     * names with Spring itself, so three count there.
+     */
     private static String domainOf(Class<?> type) {
         return Arrays.stream(type.getPackageName().split("\\.", -1))
-                .limit(2)
+                .limit(type.getName().startsWith("org.springframework.") ? 3 : 2)
                 .collect(Collectors.joining("."));
     }
 }
