@@ -114,6 +114,7 @@ public final class Cases {
 
         @BiplaneTest(seeds = 2)
         void work(Chaos chaos, Sql sql, SimClock clock) {
+            assertThat(Copies.isCopied(sql, "books")).isNotEqualTo(isVirtual);
             chaos.failCommit();
             books.add("Ulysses");
             verify(bell, times(2)).ring("add");
@@ -136,7 +137,8 @@ public final class Cases {
         }
     }
 
-    @TestPropertySource(properties = "spring.threads.virtual.enabled=true")
+    @TestPropertySource(
+            properties = {"spring.threads.virtual.enabled=true", "biplane.copy-migrations=false"})
     public static class OnVirtualThreads extends Features {
         OnVirtualThreads(@Autowired Books books, @Autowired Environment environment) {
             super(books, environment);
@@ -234,7 +236,9 @@ public final class Cases {
         }
     }
 
-    @JdbcTest(properties = "spring.liquibase.url=jdbc:h2:mem:books")
+    @JdbcTest(
+            properties = {"spring.liquibase.url=jdbc:h2:mem:books", "biplane.copy-migrations=false"
+            })
     @Nodes(1)
     public static class Slice {
         @BiplaneTest(seeds = 1)

@@ -4,11 +4,9 @@ import io.biplane.junit.Trial.Run;
 import io.biplane.junit.instance.OwnLifecycle;
 import io.biplane.junit.instance.TestBody;
 import io.biplane.junit.seeds.Attachment;
-import io.biplane.junit.seeds.Folders;
 import io.biplane.junit.seeds.Found;
 import io.biplane.junit.shrink.Part;
 import io.biplane.junit.sim.Claims;
-import io.biplane.report.past.TestFolder;
 import io.biplane.runner.api.ReportWriter;
 import io.biplane.runner.swarm.SwarmRun;
 
@@ -224,8 +222,6 @@ record SeedInvocation(
     /** Runs a seed, and writes its report. */
     static Run reported(TestPlan plan, Trial trial, long seed, Part part, Path folder) {
         try {
-            Folders.makeEmpty(folder);
-            TestFolder.mark(folder, trial.replay(seed, part));
             Run run = trial.run(seed, part, Optional.of(folder));
             if (plan.commits().isMissing()) {
                 return reported(plan, trial, seed, part, folder);

@@ -13,6 +13,7 @@ import io.biplane.junit.shrink.Part;
 import io.biplane.junit.shrink.PartText;
 import io.biplane.junit.sim.CommitCount;
 import io.biplane.junit.sim.Injected;
+import io.biplane.junit.sim.MigratedCopy;
 import io.biplane.scenario.language.ScenarioFile;
 import io.biplane.scenario.language.schema.BadValue;
 import io.biplane.scenario.language.types.DurationText;
@@ -34,6 +35,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 
+import javax.sql.DataSource;
+
 /**
  * What a test's annotations and the configuration ask for.
  *
@@ -43,6 +46,7 @@ import java.util.function.Predicate;
  * @param folders where files go
  * @param knownBug which one its seeds are there to show; empty when they have to hold
  * @param commits of a test with random faults; a run counts them when they are first needed
+ * @param copy from which the runs of a framework's application start
  */
 record TestPlan(
         TestName test,
@@ -50,7 +54,8 @@ record TestPlan(
         SeedRange range,
         Folders folders,
         Optional<ExpectedToFail> knownBug,
-        CommitCount commits) {
+        CommitCount commits,
+        MigratedCopy copy) {
     /**
      * Which seeds run.
      *
@@ -141,7 +146,36 @@ record TestPlan(
                         seed.isPresent() && only.isEmpty() && part.isBlank()),
                 Folders.of(context),
                 AnnotationSupport.findAnnotation(method, ExpectedToFail.class),
-                new CommitCount());
+                new CommitCount(),
+                frameworks.isEmpty() ? new MigratedCopy(false) : copy(elements, context));
+    }
+
+    /**
+     * The tests of a class share one for each number of nodes. A test has none if a scenario, a
+     * load or its constructor could act on the cluster before the migrations.
+     */
+    private static MigratedCopy copy(TestElements elements, ExtensionContext context) {
+        if (OF_CLUSTERS.stream()
+                        .anyMatch(of -> of != Nodes.class && !elements.all(of).isEmpty())
+                || takes(elements, Injected::isOfLoad)
+                || elements.classes().stream()
+                        .flatMap(type -> Arrays.stream(type.getDeclaredConstructors()))
+                        .flatMap(constructor -> Arrays.stream(constructor.getParameterTypes()))
+                        // The statements of a data source are seen like the application's.
+                        .anyMatch(type -> Injected.isKnown(type) && type != DataSource.class)) {
+            return new MigratedCopy(false);
+        }
+        ExtensionContext.Store store = context.getParent()
+                .orElseThrow()
+                .getStore(ExtensionContext.Namespace.create(MigratedCopy.class));
+        // A nested class inherits the store of its enclosing class.
+        Object key = List.of(
+                elements.classes(),
+                elements.nearest(Nodes.class).map(nodes -> nodes.annotation().value()));
+        if (store.get(key) == null) {
+            store.put(key, new MigratedCopy(true));
+        }
+        return store.get(key, MigratedCopy.class);
     }
 
     /**

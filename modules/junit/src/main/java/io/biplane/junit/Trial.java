@@ -3,6 +3,7 @@ package io.biplane.junit;
 import io.biplane.junit.instance.Place;
 import io.biplane.junit.instance.TestBody;
 import io.biplane.junit.logs.QuietLogs;
+import io.biplane.junit.seeds.Folders;
 import io.biplane.junit.seeds.SkippedVariant;
 import io.biplane.junit.shrink.Course;
 import io.biplane.junit.shrink.Part;
@@ -10,8 +11,10 @@ import io.biplane.junit.shrink.Shrinker.Removable;
 import io.biplane.junit.shrink.SqlRecord;
 import io.biplane.junit.shrink.TestTrace;
 import io.biplane.junit.sim.Claims;
+import io.biplane.junit.sim.Migrations;
 import io.biplane.junit.sim.RunningTest;
 import io.biplane.junit.threads.SeedThread;
+import io.biplane.report.past.TestFolder;
 import io.biplane.runner.BiplaneEngine;
 import io.biplane.runner.api.CheckResult;
 import io.biplane.runner.api.RunHeader;
@@ -164,7 +167,7 @@ final class Trial {
     /**
      * Some of a seed's run.
      *
-     * @param folder where a full report is wanted; it exists. Empty it and run again if the test's
+     * @param folder where a full report is wanted; it is emptied first. Run again if the test's
      *     commits are missing afterwards.
      */
     Run run(long seed, Part part, Optional<Path> folder) {
@@ -181,22 +184,32 @@ final class Trial {
     }
 
     private Run runOnce(long seed, Part part, Optional<Path> folder) {
-        return QuietLogs.during(() -> SeedThread.call(
-                plan.test() + ": seed " + seed,
-                () -> body.times().measure(() -> runHere(seed, part, folder))));
+        return plan.copy()
+                .run(
+                        migrations -> runOnce(seed, part, folder, migrations),
+                        (fixed, actions, migrations) -> new Trial(plan, body, new Claims())
+                                .with(actions)
+                                .runOnce(fixed, Part.WHOLE, Optional.empty(), migrations));
     }
 
-    private Run runHere(long seed, Part part, Optional<Path> folder) {
+    private Run runOnce(long seed, Part part, Optional<Path> folder, Migrations migrations) {
+        folder.ifPresent(path -> empty(path, replay(seed, part)));
+        return QuietLogs.during(() -> SeedThread.call(
+                plan.test() + ": seed " + seed,
+                () -> body.times().measure(() -> runHere(seed, part, folder, migrations))));
+    }
+
+    private Run runHere(long seed, Part part, Optional<Path> folder, Migrations migrations) {
         return plan.test().isWithoutClusters()
                 ? new Run(
                         new ActorTrial(plan.test(), body, claims, seed).run(folder),
                         Course.NONE,
                         Set.of(),
                         "")
-                : QuietLogs.ofClusters(() -> runClusters(seed, part, folder));
+                : QuietLogs.ofClusters(() -> runClusters(seed, part, folder, migrations));
     }
 
-    private Run runClusters(long seed, Part part, Optional<Path> folder) {
+    private Run runClusters(long seed, Part part, Optional<Path> folder, Migrations migrations) {
         ScenarioFile file = file(seed, part);
         RunHeader header = header(file, seed, part);
         folder.ifPresent(path -> write(
@@ -209,7 +222,7 @@ final class Trial {
         Supplier<Run> next = () -> untilOneThrows(
                 variants,
                 request(header, folder),
-                () -> new Leader(file, seed, new TestTrace(part, written, limitNanos)));
+                () -> new Leader(file, seed, new TestTrace(part, written, limitNanos), migrations));
         Run told = next.get();
         // A known bug in one variant says nothing of those behind it.
         while (variants.hasNext() && plan.isKnownBug(told.result())) {
@@ -370,6 +383,15 @@ final class Trial {
         return variant.isEmpty() ? "" : " with " + variant;
     }
 
+    private static void empty(Path folder, String replay) {
+        try {
+            Folders.makeEmpty(folder);
+            TestFolder.mark(folder, replay);
+        } catch (IOException unwritable) {
+            throw new UncheckedIOException("cannot write " + folder, unwritable);
+        }
+    }
+
     private static void write(Path file, String text) {
         try {
             Files.writeString(file, text, StandardCharsets.UTF_8);
@@ -414,14 +436,16 @@ final class Trial {
         private final ScenarioFile file;
         private final long seed;
         private final TestTrace trace;
+        private final Migrations migrations;
         private final Claims claims = new Claims();
         private Course course = Course.NONE;
         private Optional<Throwable> thrown = Optional.empty();
 
-        Leader(ScenarioFile file, long seed, TestTrace trace) {
+        Leader(ScenarioFile file, long seed, TestTrace trace, Migrations migrations) {
             this.file = file;
             this.seed = seed;
             this.trace = trace;
+            this.migrations = migrations;
         }
 
         @Override
@@ -434,6 +458,7 @@ final class Trial {
         public void beforeBoot(SimCluster cluster) {
             if (plan.test().isApplication()) {
                 cluster.preset(AuthenticationRules.SETTING.name(), AuthenticationRules.INSECURE);
+                migrations.beforeBoot(cluster);
             }
         }
 
@@ -484,7 +509,8 @@ final class Trial {
                     claims,
                     trace,
                     plan.test().isApplication()
-                            ? RunningTest.asApplication(plan.test().type(), body, phases)
+                            ? RunningTest.asApplication(
+                                    plan.test().type(), body, phases, migrations)
                             : body::run);
             boolean isCutShort = trace.isCutShort();
             if (isCutShort) {

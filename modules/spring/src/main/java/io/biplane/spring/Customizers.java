@@ -36,7 +36,8 @@ final class Customizers implements ContextCustomizerFactory {
         public void customizeContext(
                 ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
             new SimulatedDatabase().customizeContext(context, configuration);
-            context.getBeanFactory().addBeanPostProcessor(new MigrationTime());
+            context.getBeanFactory()
+                    .addBeanPostProcessor(new MigrationBeans(context.getEnvironment()));
             if (!wantsServer) {
                 return;
             }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import library.Cases;
 import library.Consuming;
+import library.Copies;
 import library.Library;
 
 import org.junit.jupiter.api.AfterEach;
@@ -11,6 +12,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.reporting.ReportEntry;
 import org.junit.platform.launcher.TestIdentifier;
@@ -92,8 +95,9 @@ class SpringTest {
     @ExtendWith(OutputCaptureExtension.class)
     void each_run_has_its_own_context_inside_the_simulation_and_is_timed(CapturedOutput output) {
         assertPasses(Cases.Features.class, 1);
+        // Two starts make the copy of the migrated stores.
         assertThat(Library.EVENTS)
-                .isEqualTo(Collections.nCopies(2, IN_A_SEED).stream()
+                .isEqualTo(Collections.nCopies(2 + 2, IN_A_SEED).stream()
                         .flatMap(List::stream)
                         .toList());
         assertThat(entries.get("biplane.times"))
@@ -106,6 +110,26 @@ class SpringTest {
     @Test
     void a_bean_consumes_a_changefeed() {
         assertPasses(Consuming.class, 1);
+    }
+
+    @Test
+    void a_copy_holds_the_migrations_before_the_first_statement_of_the_application() {
+        assertPasses(Copies.Copied.class, 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            classes = {
+                Copies.ReadsTheClock.class,
+                Copies.SetsAVariable.class,
+                Copies.LeavesAJob.class,
+                Copies.HasAZone.class,
+                Copies.InAnotherDatabaseEachTime.class,
+                Copies.WithHibernatesSchema.class,
+                Copies.InJava.class
+            })
+    void no_copy_is_used_where_it_could_differ_from_migrating(Class<?> tests) {
+        assertPasses(tests, 1);
     }
 
     @Test

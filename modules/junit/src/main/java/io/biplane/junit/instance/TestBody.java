@@ -93,13 +93,17 @@ public final class TestBody {
      * @return what was thrown, as {@link AlsoFailed#firstOf} tells it
      */
     public Optional<Throwable> run() {
-        return run(Phases.NONE);
+        return run(Phases.NONE, () -> {});
     }
 
-    /** The same, with actions in between. */
-    public Optional<Throwable> run(Phases phases) {
+    /**
+     * The same, with actions in between.
+     *
+     * @param started runs as soon as the instance exists
+     */
+    public Optional<Throwable> run(Phases phases, Runnable started) {
         try (var _ = SeedTimes.of(SeedTimes.Phase.TEST)) {
-            return runSeed(phases);
+            return runSeed(phases, started);
         }
     }
 
@@ -108,7 +112,7 @@ public final class TestBody {
         return times;
     }
 
-    private Optional<Throwable> runSeed(Phases phases) {
+    private Optional<Throwable> runSeed(Phases phases, Runnable started) {
         SeedContext seed = new SeedContext(
                 context,
                 frameworks.stream()
@@ -120,6 +124,7 @@ public final class TestBody {
                 framework.begin(seed.view(), TestElements.of(context).classes());
             }
             instantiate(seed);
+            started.run();
             phases.beforeSetUp();
             seed.instances.forEach(instance -> invokeOwn(seed, instance, BeforeAll.class));
         })) {

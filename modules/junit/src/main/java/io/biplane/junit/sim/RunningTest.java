@@ -56,6 +56,7 @@ public final class RunningTest {
     private int sqlUserCount;
 
     private boolean isApplication;
+    private Migrations migrations = Migrations.ALL;
 
     /** That of the application's primary data source, once a framework has named it. */
     private Optional<String> database = Optional.empty();
@@ -137,11 +138,22 @@ public final class RunningTest {
 
     /** The same test with application threads and JDBC connections, for {@link #lead}. */
     public static Supplier<Optional<Throwable>> asApplication(
-            Class<?> type, TestBody body, TestBody.Phases phases) {
+            Class<?> type, TestBody body, TestBody.Phases phases, Migrations migrations) {
         return () -> {
-            here().isApplication = true;
-            return RunZone.during(() -> Application.run(here(), type, () -> body.run(phases)));
+            RunningTest test = here();
+            test.isApplication = true;
+            test.migrations = migrations;
+            Runnable started = () -> {
+                test.migrations = Migrations.ALL;
+                migrations.started();
+            };
+            return RunZone.during(
+                    () -> Application.run(test, type, () -> body.run(phases, started)));
         };
+    }
+
+    Migrations migrations() {
+        return migrations;
     }
 
     /** Null on a thread that is neither a run's own nor one of its application's. */

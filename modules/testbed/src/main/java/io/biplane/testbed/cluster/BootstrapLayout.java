@@ -57,6 +57,10 @@ public final class BootstrapLayout {
     private BootstrapLayout() {}
 
     public static BootstrapPlan plan(ClusterConfig config) {
+        return builder(config).build();
+    }
+
+    static BootstrapPlan.Builder builder(ClusterConfig config) {
         BootstrapPlan.Builder builder = BootstrapPlan.over(candidates(config));
         builder.range(Keyspace.META.start(), SYSTEM_REPLICATION);
         builder.range(Keyspace.LIVENESS.start(), SYSTEM_REPLICATION);
@@ -66,7 +70,7 @@ public final class BootstrapLayout {
         addTables(builder, config);
         config.storage().pins().forEach(pin -> pin(builder, config, pin));
         addRows(builder, config);
-        return builder.build();
+        return builder;
     }
 
     private static List<BootstrapPlan.Candidate> candidates(ClusterConfig config) {

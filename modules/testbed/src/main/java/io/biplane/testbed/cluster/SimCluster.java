@@ -71,7 +71,7 @@ public final class SimCluster {
     private final Simulation sim;
     private final ClusterId id;
     private final ClusterConfig config;
-    private final BootstrapPlan plan;
+    private BootstrapPlan plan;
     private final ClusterObserver observer =
             new ClusterObserver(this::onProcessEnd, (host, node) -> node(host).identified(node));
     private final ShownStates shown =
@@ -332,6 +332,11 @@ public final class SimCluster {
      */
     public void preset(String setting, String value) {
         presets.put(setting, value);
+    }
+
+    /** Gives the first virtual cluster its content. No node may have been booted. */
+    public void startFrom(TenantCopy copy) {
+        plan = copy.plan(config);
     }
 
     SortedMap<String, String> presets() {

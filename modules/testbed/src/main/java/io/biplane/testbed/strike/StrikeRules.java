@@ -148,7 +148,8 @@ public final class StrikeRules {
         return written.replace("\"", "").toLowerCase(Locale.ROOT);
     }
 
-    static boolean isOfMigrationTool(String table) {
+    /** Whether it is the name of a migration tool's own table. */
+    public static boolean isOfMigrationTool(String table) {
         return MIGRATION_TABLE.matcher(table).matches();
     }
 

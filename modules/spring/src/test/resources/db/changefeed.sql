@@ -1,0 +1,2 @@
+CREATE TABLE shelves (id INT PRIMARY KEY);
+CREATE CHANGEFEED FOR shelves INTO 'null://';

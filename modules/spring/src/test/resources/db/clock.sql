@@ -1,0 +1,2 @@
+CREATE TABLE shelves (id INT PRIMARY KEY, built TIMESTAMPTZ DEFAULT now());
+INSERT INTO shelves (id) VALUES (1);

@@ -1,0 +1,2 @@
+SET TIME ZONE 'Asia/Tokyo';
+CREATE TABLE shelves (id INT PRIMARY KEY);

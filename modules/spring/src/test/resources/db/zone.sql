@@ -1,0 +1,2 @@
+CREATE TABLE shelves (id INT PRIMARY KEY);
+ALTER TABLE shelves CONFIGURE ZONE USING gc.ttlseconds = 60;
