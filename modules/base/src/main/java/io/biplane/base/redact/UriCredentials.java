@@ -16,8 +16,15 @@ public final class UriCredentials {
      * A query parameter such as {@code AWS_SECRET_ACCESS_KEY}. Parts of names are matched, so that
      * a misspelt name, which is an error, does not leak its value.
      */
-    private static final Pattern PARAMETER = Pattern.compile(
-            "(?i)([?&](?=\\w*?(?:SECRET|TOKEN|CREDENTIALS|ACCOUNT_KEY|PASSWORD|SSLKEY|SSLCERT|SSLROOTCERT|SASL_USER|CA_CERT|CLIENT_CERT|CLIENT_KEY|API_KEY|SHARED_?ACCESS_?KEY))\\w++=)[^&\\s'\"]+");
+    private static final String NAME =
+            "(?i)([?&](?=\\w*?(?:SECRET|TOKEN|CREDENTIALS|ACCOUNT_KEY|PASSWORD|SSLKEY|SSLCERT|SSLROOTCERT|SASL_USER|CA_CERT|CLIENT_CERT|CLIENT_KEY|API_KEY|SHARED_?ACCESS_?KEY))\\w++=)";
+
+    /** In other text, white space ends it, and so does a quote that no word follows. */
+    private static final Pattern PARAMETER =
+            Pattern.compile(NAME + "(?:[^&\\s'\"]++|'++(?=\\w))++");
+
+    private static final Pattern WHOLE_PARAMETER = Pattern.compile(NAME + "[^&]++");
+    private static final Pattern WHOLE_USER_INFO = Pattern.compile("(://[^/:@?]*+:)[^?]+(?=@)");
 
     /**
      * The password in {@code scheme://user:password@host}. It may contain an {@code @} or an
@@ -42,6 +49,16 @@ public final class UriCredentials {
             return text;
         }
         return replaceParameters(replace(USER_INFO, text, substitute), substitute);
+    }
+
+    /** For a text that is one URI, whose credentials may therefore have spaces and quotes. */
+    public static String redactUri(String uri) {
+        return replaceInUri(uri, _ -> REDACTED);
+    }
+
+    /** As {@link #replace(String, UnaryOperator)}, for a text that is one URI. */
+    public static String replaceInUri(String uri, UnaryOperator<String> substitute) {
+        return replace(WHOLE_PARAMETER, replace(WHOLE_USER_INFO, uri, substitute), substitute);
     }
 
     /** The same for query parameters only, in any part of a URI. */

@@ -186,8 +186,8 @@ class ChangefeedTest {
     void a_paused_feed_is_silent_and_protects_history_until_it_is_canceled() {
         table("p");
         test.runFor(2);
-        long job =
-                feed(" FOR p INTO 'kafka://b?sasl_user=u&sasl_password=hush&client_key=hush' WITH "
+        long job = feed(
+                " FOR p INTO 'kafka://b?sasl_user=u&sasl_password=it''s hush&client_key=hush' WITH "
                         + OFTEN);
         awaitHighWater(job);
         run("PAUSE JOB " + job);

@@ -54,7 +54,7 @@ final class FeedPlanner {
         this.sink = Sink.of(written.sink());
         this.statement = new ChangefeedStatement.Create(
                 written.tables(),
-                written.sink().map(UriCredentials::redact),
+                written.sink().map(UriCredentials::redactUri),
                 written.options(),
                 written.query());
     }

@@ -58,7 +58,7 @@ public record StorageUri(Scheme scheme, String host, String folder, String text)
 
     /** Parses a URI; throws {@link SqlException} if it is invalid. */
     public static StorageUri parse(String written) {
-        String text = UriCredentials.redact(written);
+        String text = UriCredentials.redactUri(written);
         URI uri;
         try {
             uri = new URI(text).normalize();

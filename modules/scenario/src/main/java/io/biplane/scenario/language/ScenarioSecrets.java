@@ -191,7 +191,7 @@ public final class ScenarioSecrets {
                     case "sql", "statement" -> inSql(text);
                     case "value" -> inSetting(place.beside().apply("setting").orElse(""), text);
                     case "into", "from", "full_backup" ->
-                        UriCredentials.replace(text, substitutes.credential());
+                        UriCredentials.replaceInUri(text, substitutes.credential());
                     case "rows" -> inRow(text, place);
                     case "description" -> Secrets.redactText(text);
                     default -> text;

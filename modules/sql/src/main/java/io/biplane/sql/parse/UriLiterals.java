@@ -121,7 +121,7 @@ final class UriLiterals {
         // In the script's text, a closing dollar quote would count as a part of the credential.
         return Optional.of(written)
                 .filter(storage -> storage.contains("?") || storage.contains("://"))
-                .map(storage -> UriCredentials.replace(storage, substitute.credential()));
+                .map(storage -> UriCredentials.replaceInUri(storage, substitute.credential()));
     }
 
     private static boolean precedesUri(Token token) {

@@ -39,6 +39,8 @@ class SecretsTest {
                 "BACKUP TABLE t INTO 's3://b' WITH encryption_passphrase = 'hunter2'",
                 "SET CLUSTER SETTING enterprise.license = hunter2",
                 "BACKUP INTO 's3://b/p?AWS_SECRET_ACCESS_KEY=hunter2'",
+                "CREATE CHANGEFEED FOR t INTO 'kafka://b?sasl_password=it''s \"hunter2'",
+                "CREATE CHANGEFEED FOR t INTO 'kafka://u:my hunter2@b'",
                 "CREATE EXTERNAL CONNECTION c AS 'postgresql://u:hunter2@east'",
                 "CREATE EXTERNAL CONNECTION c AS 'postgresql://u:hunter2?x@east'",
                 "CREATE VIRTUAL CLUSTER a FROM REPLICATION OF b ON 'postgresql://u:my hunter2@east'",
