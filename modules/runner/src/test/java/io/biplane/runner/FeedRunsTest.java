@@ -116,6 +116,31 @@ class FeedRunsTest {
         assertThat(detailsOfPass(result).getFirst()).contains("later ones is not checked");
     }
 
+    @Test
+    void when_aFeedHasTwoTablesAndFails_then_eachHasItsMetricsAndOnlyItsTopicEndsTheLag()
+            throws Exception {
+        VariantResult result = run(ONE + """
+                timeline:
+                  - { at: 0s, SQL CREATE TABLE t (id INT PRIMARY KEY)
+                  - { at: 1500ms, SQL CREATE CHANGEFEED FOR kv, t KAFKA
+                  - { at: 2s, SQL INSERT INTO t VALUES (1)
+                  - { at: 3s, kill: kafka, for: 1s }
+                  - { at: 9s, SQL CREATE CHANGEFEED FOR kv INTO 'kafka://b?topic_name=other'
+                  - { at: 10s, SQL CREATE TABLE u (id INT PRIMARY KEY)
+                  - { at: 10500ms, SQL INSERT INTO u VALUES (0)
+                  - { at: 11s, SQL CREATE CHANGEFEED KAFKA AS SELECT 1 / id FROM u
+                  - { at: 12s, id: export, SQL CREATE CHANGEFEED FOR u INTO 'kafka://b' WITH initial_scan = 'only'
+                  - { at: 13s, SQL CREATE CHANGEFEED FOR u INTO 'null://?topic_name=all' WITH initial_scan = 'only'
+                  - { at: 15s, SQL CREATE CHANGEFEED FOR u KAFKA, initial_scan = 'only'
+                horizon: 17s
+                expect:
+                  overall: { changefeed.t.messages: 2, changefeed.t.duplicates: 1, changefeed.t.delay: < 1s, changefeed.kv.delay: "> 4s", changefeed.u.lag: "> 3s" }
+                  after export: { changefeed.u.lag: < 5s }
+                """);
+
+        detailsOfPass(result);
+    }
+
     /** The failback also puts the new primary's writes below the mark of the old primary's feed. */
     @Test
     void when_aFailoverLosesDeliveredChanges_then_theyAreNotInvented() throws Exception {

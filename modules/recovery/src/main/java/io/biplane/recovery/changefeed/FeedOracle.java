@@ -13,6 +13,7 @@ import io.biplane.sql.catalog.DescriptorCodec;
 import io.biplane.sql.catalog.StoredTable;
 import io.biplane.sql.catalog.TableDescriptor;
 import io.biplane.sql.error.SqlException;
+import io.biplane.sql.types.KeyEncoding;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -51,9 +52,30 @@ public final class FeedOracle implements Measurement {
 
     /** The names that its tables had at the start, without database and schema. */
     public List<String> tables() {
+        return plan.targets().stream().map(FeedOracle::name).toList();
+    }
+
+    private static String name(FeedPlan.Target target) {
+        return target.fullName().split("\\.", 3)[2];
+    }
+
+    /** Which of {@link #tables} a row is of. */
+    public String tableOf(Key row) {
+        Key prefix = TenantKeys.prefix(tenant);
         return plan.targets().stream()
-                .map(target -> target.fullName().split("\\.", 3)[2])
-                .toList();
+                .filter(target -> KeyEncoding.tableSpan(prefix, target.id()).contains(row))
+                .map(FeedOracle::name)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Whether both feeds send the changes of some table to the same topic and kind of sink. */
+    public boolean overlaps(FeedOracle other) {
+        return isIntoKafka() == other.isIntoKafka()
+                && plan.targets().stream()
+                        .anyMatch(mine -> other.plan.targets().stream()
+                                .anyMatch(its -> name(mine).equals(name(its))
+                                        && mine.topic().equals(its.topic())));
     }
 
     public boolean isIntoKafka() {

@@ -21,7 +21,7 @@ public record FeedMeasures(List<FeedCourse> courses) {
     /** Every metric over the whole run: of all feeds, and by table if there are several. */
     public List<Measure> ofRun(long endNanos) {
         Stream<Optional<String>> tables = courses.stream()
-                .filter(_ -> courses.size() > 1)
+                .filter(course -> courses.size() > 1 || course.tables().size() > 1)
                 .flatMap(course -> course.tables().stream())
                 .distinct()
                 .map(Optional::of);
@@ -75,7 +75,8 @@ public record FeedMeasures(List<FeedCourse> courses) {
 
     private Stream<FeedCourse> begun(Metric.OfFeeds metric, Samples.Window window) {
         return courses.stream()
-                .filter(course -> metric.table().map(course.tables()::contains).orElse(true))
+                .flatMap(course ->
+                        metric.table().map(course::ofTable).orElse(Optional.of(course)).stream())
                 .filter(course -> course.lag().stream()
                         .limit(1)
                         .anyMatch(first -> first.atNanos() <= window.untilNanos()));

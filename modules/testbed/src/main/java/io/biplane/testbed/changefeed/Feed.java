@@ -1,5 +1,6 @@
 package io.biplane.testbed.changefeed;
 
+import io.biplane.base.key.Key;
 import io.biplane.base.key.Timestamp;
 import io.biplane.recovery.change.ChangefeedChange;
 import io.biplane.recovery.changefeed.FeedMessage;
@@ -13,7 +14,6 @@ import io.biplane.testbed.result.FeedCourse;
 import io.biplane.testbed.result.StreamCourse.Lag;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
@@ -39,10 +39,10 @@ final class Feed {
     private final TreeSet<FeedMessage> seen = new TreeSet<>(SAME_VERSION);
     private final TreeMap<Timestamp, Mark> marks = new TreeMap<>();
 
-    /** Counts by instant. */
-    private final TreeMap<Long, Long> messages = new TreeMap<>();
+    /** Counts by table and instant. */
+    private final TreeMap<String, TreeMap<Long, Long>> messages = new TreeMap<>();
 
-    private final TreeMap<Long, Long> duplicates = new TreeMap<>();
+    private final TreeMap<String, TreeMap<Long, Long>> duplicates = new TreeMap<>();
     private final TreeMap<Long, Long> restarts = new TreeMap<>();
 
     /** The job's statuses, by the instant at which it entered them. */
@@ -63,7 +63,7 @@ final class Feed {
      *
      * @param deliveredAtNanos {@link Long#MAX_VALUE} if there was none
      */
-    record Change(long committedAtNanos, long deliveredAtNanos) {}
+    record Change(Key row, long committedAtNanos, long deliveredAtNanos) {}
 
     Feed(SimCluster cluster, FeedOracle oracle) {
         this.cluster = cluster;
@@ -133,27 +133,54 @@ final class Feed {
     void onStored(Kafka.Stored one, long nowNanos) {
         stored.add(one);
         if (one.message().kind() != FeedMessage.Kind.RESOLVED) {
-            messages.merge(nowNanos, 1L, Long::sum);
+            String table = oracle.tableOf(one.message().row().orElseThrow());
+            count(messages, table, nowNanos);
             if (!seen.add(one.message())) {
-                duplicates.merge(nowNanos, 1L, Long::sum);
+                count(duplicates, table, nowNanos);
             }
         }
     }
 
+    private static void count(
+            TreeMap<String, TreeMap<Long, Long>> counts, String table, long nowNanos) {
+        counts.computeIfAbsent(table, _ -> new TreeMap<>()).merge(nowNanos, 1L, Long::sum);
+    }
+
     /** @param all the feeds of the simulation, of which a later one may have replaced this one */
     FeedCourse course(RunClock clock, List<Feed> all, List<Change> changes) {
+        List<FeedCourse> parts = oracle.tables().stream()
+                .filter(_ -> oracle.tables().size() > 1)
+                .distinct()
+                .map(table -> course(
+                        clock,
+                        all,
+                        changes.stream()
+                                .filter(change -> oracle.tableOf(change.row()).equals(table))
+                                .toList(),
+                        List.of(table),
+                        List.of()))
+                .toList();
+        return course(clock, all, changes, oracle.tables(), parts);
+    }
+
+    private FeedCourse course(
+            RunClock clock,
+            List<Feed> all,
+            List<Change> changes,
+            List<String> tables,
+            List<FeedCourse> parts) {
         long fromNanos = Math.max(0, clock.of(statuses.firstKey()));
         long untilNanos = Math.min(
                 clock.endNanos(), lagEndsAtNanos(all).map(clock::of).orElse(Long.MAX_VALUE));
         var last = statuses.floorEntry(clock.zeroNanos() + clock.endNanos());
         return new FeedCourse(
                 cluster.fullName(virtualCluster),
-                oracle.tables(),
+                tables,
                 oracle.isIntoKafka(),
                 lag(clock, fromNanos, Math.max(untilNanos, Math.min(fromNanos, clock.endNanos()))),
                 delay(changes, fromNanos, untilNanos),
-                counts(messages, clock),
-                counts(duplicates, clock),
+                counts(sum(messages, tables), clock),
+                counts(sum(duplicates, tables), clock),
                 counts(restarts, clock),
                 Optional.ofNullable(last)
                         .filter(status -> !status.getValue().equals(JobStatus.RUNNING.word()))
@@ -162,7 +189,19 @@ final class Feed {
                                 status.getValue(),
                                 status.getValue().equals(JobStatus.FAILED.word())
                                         ? error()
-                                        : Optional.empty())));
+                                        : Optional.empty())),
+                parts);
+    }
+
+    private static TreeMap<Long, Long> sum(
+            TreeMap<String, TreeMap<Long, Long>> byTable, List<String> tables) {
+        TreeMap<Long, Long> sum = new TreeMap<>();
+        byTable.forEach((table, counts) -> {
+            if (tables.contains(table)) {
+                counts.forEach((atNanos, count) -> sum.merge(atNanos, count, Long::sum));
+            }
+        });
+        return sum;
     }
 
     private Optional<String> error() {
@@ -176,7 +215,7 @@ final class Feed {
 
     /**
      * A job that has failed, or whose cluster is lost, lags until another takes over one of its
-     * tables.
+     * tables, with the same topic.
      */
     private Optional<Long> lagEndsAtNanos(List<Feed> all) {
         String status = statuses.lastEntry().getValue();
@@ -188,7 +227,7 @@ final class Feed {
                 : marks.lastEntry().getValue().atNanos();
         return all.stream()
                 .filter(other -> status.equals(JobStatus.FAILED.word()) || other.cluster != cluster)
-                .filter(other -> !Collections.disjoint(oracle.tables(), other.oracle.tables()))
+                .filter(other -> oracle.overlaps(other.oracle))
                 .map(other -> other.statuses.firstKey())
                 .filter(startedAtNanos -> startedAtNanos > movedAtNanos)
                 .findFirst();

@@ -154,6 +154,7 @@ final class Guarantees {
                 .filter(message -> message.kind() != FeedMessage.Kind.SCAN)
                 .sorted(Comparator.comparing(FeedMessage::at))
                 .map(message -> new Feed.Change(
+                        message.row().orElseThrow(),
                         clock.of(message.at()),
                         Optional.ofNullable(firsts.get(message))
                                 .map(first -> clock.of(stored.get(first).storedAtNanos()))

@@ -93,7 +93,7 @@ public final class Listing {
         }
         rows.add(new Row(
                 "changefeed.<table>.<metric>",
-                "the same for the changefeeds of one table, such as changefeed.orders.lag"));
+                "the same for the changes and jobs of one table, such as changefeed.orders.lag"));
         rows.add(new Row("duration", "how long the step of 'during <step>' took"));
         rows.add(new Row(
                 Metric.RangesWithoutQuorum.WORD,
