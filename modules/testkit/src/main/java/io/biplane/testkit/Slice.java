@@ -8,8 +8,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
@@ -41,9 +39,12 @@ public final class Slice implements TestExecutionExceptionHandler {
 
     /** Up to {@code count} items of a list, whose order must be the same in every clone. */
     public static <T> List<T> sample(List<T> all, int count) {
-        List<T> shuffled = new ArrayList<>(all);
-        Collections.shuffle(shuffled, new SplittableRandom(NUMBER));
-        return shuffled.stream().limit(count).toList();
+        return new SplittableRandom(NUMBER)
+                .ints(0, Math.max(1, all.size()))
+                .distinct()
+                .limit(Math.min(count, all.size()))
+                .mapToObj(all::get)
+                .toList();
     }
 
     @Override
