@@ -60,6 +60,19 @@ public class Features {
     }
 
     @BiplaneTest(seeds = 1)
+    void the_first_connection_to_a_node_whose_power_is_back_is_not_reset(
+            Database db, Chaos chaos, SimClock clock) throws Exception {
+        DataSource node = db.node("n2").dataSource();
+        assertThat(Orders.number(node, "SELECT 1")).isEqualTo(1);
+        clock.run("100ms");
+        Fault off = chaos.powerOff("n2");
+        off.heal();
+        clock.await(off::isOver).within("20s");
+
+        assertThat(Orders.number(node, "SELECT 2")).isEqualTo(2);
+    }
+
+    @BiplaneTest(seeds = 1)
     void virtual_threads_use_the_database(DataSource db, Sql sql, Chaos chaos, SimClock clock)
             throws Exception {
         sql.execute("CREATE TABLE t (k INT PRIMARY KEY)");

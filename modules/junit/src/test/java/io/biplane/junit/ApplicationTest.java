@@ -83,7 +83,7 @@ class ApplicationTest {
     void connections_and_threads_work_with_the_other_parameters() {
         Launched launched = Launched.run(Features.class, folder);
         assertThat(launched.messages()).isEmpty();
-        assertThat(launched.lines()).hasSize(4);
+        assertThat(launched.lines()).hasSize(5);
     }
 
     @Test

@@ -162,7 +162,7 @@ final class Outside extends AbstractBehavior<Outside.Command> {
                 .onMessage(Chosen.class, this::onChosen)
                 .onMessage(FromPort.class, this::onFromPort)
                 .onMessage(Lost.class, lost -> onGone(lost.peer().host()))
-                .onMessage(StartedAnew.class, started -> onGone(started.node()))
+                .onMessage(StartedAnew.class, this::onStartedAnew)
                 .build();
     }
 
@@ -334,6 +334,17 @@ final class Outside extends AbstractBehavior<Outside.Command> {
         } catch (IOException ofAFault) {
             // The tap has reset the connection.
         }
+    }
+
+    /**
+     * A machine that lost power has sent no reset. All clients share one transport connection with
+     * it, so a later reset for that would end the next client's new connection.
+     */
+    private Behavior<Command> onStartedAnew(StartedAnew started) {
+        if (services.transport().probe(started.node()).isPresent()) {
+            services.transport().disconnect(started.node());
+        }
+        return onGone(started.node());
     }
 
     /**
