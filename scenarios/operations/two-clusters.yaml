@@ -2,7 +2,7 @@
 scenario: two clusters, and what happens to one is nothing to the other
 description: >-
   Clusters east and west stand in the same region, and their nodes, virtual clusters and ranges have the same names and
-  numbers. East loses a leaseholder, which its own clients feel and those of west do not.
+  numbers. East loses a leaseholder and later all its nodes, which its own clients feel and those of west do not.
 
 clusters:
   east:
@@ -28,7 +28,10 @@ timeline:
   - at: 5s
     id: outage
     kill: leaseholder(east.main.orders)
-    for: 15s
+    for: 10s
+  - at: 18s
+    kill: [east.n1, east.n2, east.n3]
+    for: 3s
 
 horizon: 28s
 

@@ -11,6 +11,8 @@ load:
   kv: { cluster: east, workload: kv, clients: 2, rate: 6/s, read_percent: 30, keys: 50, timeout: 90s }
 timeline:
   - { at: 3s..14s, id: idx, sql: { virtual_cluster: east.main, statement: "CREATE INDEX by_v ON kv (v)" } }
+  # No transfer changes an entry of this index, so none repairs what its backfill has missed.
+  - { at: 3s..12s, sql: { virtual_cluster: east.main, statement: "CREATE INDEX by_id ON bank (id DESC)" } }
   - { at: 13s..15s, id: col, sql: { virtual_cluster: east.main, statement: "ALTER TABLE bank ADD COLUMN c INT8 NOT NULL DEFAULT 7" } }
   - { every: 3s..6s, between: [2s, 14s], split: east.main.kv }
   - { every: 4s..8s, between: [2s, 14s], split: east.main.bank }
