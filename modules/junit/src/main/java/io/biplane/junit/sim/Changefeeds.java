@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
-/** Finds the changefeeds of a test's run in the stores, whoever created them, and restarts them. */
+/** Lists and restarts the changefeeds of a test's clusters. */
 @NullMarked
 final class Changefeeds {
     /**
