@@ -123,8 +123,11 @@ class OverviewTest extends BrowserTest {
             demo.type("\\time run 10s", "paused");
             browser.awaitText(".balancer", "no ready node");
             browser.find("[data-plane=demoapp] [data-probe='log in'][data-works=false]");
-            assertThat(browser.texts(".tile.warn"))
-                    .hasSize(3)
+            // The page may still show an instant of the run, at which some records had not expired.
+            assertThat(browser.await(
+                            "three nodes that are not live",
+                            () -> browser.texts(".tile.warn"),
+                            tiles -> tiles.size() == 3))
                     .allMatch(tile -> tile.contains("not live") && tile.contains("running"));
             browser.assertFits("regions-not-live");
             browser.click("[data-region=us-east1]");
