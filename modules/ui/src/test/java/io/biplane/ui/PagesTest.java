@@ -136,6 +136,7 @@ class PagesTest extends BrowserTest {
         open("cluster=demoapp", "metrics");
         assertThat(browser.texts("nav a"))
                 .containsExactly("Metrics", "SQL activity", "Jobs", "Databases");
+        browser.find("#throughput li");
         assertThat(browser.texts("#throughput li"))
                 .singleElement()
                 .asString()
@@ -178,6 +179,9 @@ class PagesTest extends BrowserTest {
         assertThat(browser.texts("main").get(0)).contains("defaultdb").doesNotContain("payroll");
 
         browser.click("#logout");
+        // A refused poll may show the form at the old address, before the page has left it.
+        browser.find("#login [name=username]");
+        browser.open(demo.url("/"));
         browser.logIn("bob", "bob");
         browser.find("[data-page=metrics]");
         assertThat(browser.texts("#picker option")).containsExactly("demoapp");
